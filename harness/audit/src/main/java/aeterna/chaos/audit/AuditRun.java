@@ -64,7 +64,7 @@ final class AuditRun {
     }
 
     private void examine(AuditInput input) {
-        var manifests = Manifests.of(input, topology, topologyAssumed);
+        var manifests = new Manifests(input, topology, topologyAssumed);
         texts += input.texts();
         objects += input.objects().size();
         workloads += manifests.podControllers().size();
@@ -77,12 +77,8 @@ final class AuditRun {
         var causes = new Causes(all);
         for (var one : all) {
             var object = manifests.enclosingObject(one.place());
-            origins.put(
-                    one,
-                    new AuditReport.Origin(
-                            object.map(KubeObjects::id).orElse(""),
-                            object.flatMap(there -> there.textAt("metadata", "namespace"))
-                                    .orElse("")));
+            var namespace = object.map(KubeObjects::namespace).orElse("");
+            origins.put(one, new AuditReport.Origin(object.map(KubeObjects::id).orElse(""), namespace));
             allowances
                     .reason(one, object)
                     .or(() -> known.apply(one.issue()))

@@ -125,12 +125,7 @@ public final class Findings {
                         .isPresent()
                 && workload.filter(PodController::isCustom).isEmpty();
         var offered = patch.filter(text -> remark.isEmpty() && (isNewObject || isEditable));
-        var subject = workload.map(PodController::object)
-                .map(target -> manifests.isDeclared(target)
-                        ? target
-                        : manifests.enclosingObject(target).orElse(target))
-                .or(() -> enclosing)
-                .orElse(place);
+        var subject = workload.map(manifests::definition).or(() -> enclosing).orElse(place);
         found.add(new PlacedIssue(
                 about,
                 new Issue(about.kind(), object, what + remark),

@@ -44,9 +44,9 @@ public final class Manifests {
     private final Set<Yaml> examined = new HashSet<>();
     private final Map<String, Map<PodController, List<Yaml>>> selecting = new HashMap<>();
     private final Map<Class<?>, Object> derived = new HashMap<>();
-    private KubernetesFields fields;
 
-    private Manifests(AuditInput input, Topology topology, boolean topologyAssumed) {
+    /** @param topologyAssumed true if the topology is a default and not the user's cluster */
+    Manifests(AuditInput input, Topology topology, boolean topologyAssumed) {
         this.input = input;
         this.topology = topology;
         this.topologyAssumed = topologyAssumed;
@@ -93,20 +93,7 @@ public final class Manifests {
 
     /** Objects that run together on a cluster with this topology. */
     public static Manifests of(List<Yaml> objects, Topology topology) {
-        return of(AuditInput.of(objects), topology);
-    }
-
-    static Manifests of(AuditInput input, Topology topology) {
-        return of(input, topology, false);
-    }
-
-    /**
-     * The input of an audit.
-     *
-     * @param topologyAssumed true if the topology is a default and not the user's cluster
-     */
-    static Manifests of(AuditInput input, Topology topology, boolean topologyAssumed) {
-        return new Manifests(input, topology, topologyAssumed);
+        return new Manifests(AuditInput.of(objects), topology, false);
     }
 
     /** The objects of the input, of every kind. */
@@ -149,6 +136,12 @@ public final class Manifests {
         return Optional.ofNullable(byPlace.get(place.file()))
                 .map(objectsOfFile -> objectsOfFile.floorEntry(place.line()))
                 .map(Map.Entry::getValue);
+    }
+
+    /** The object of the input that defines a workload: its own, or the resource for which an operator creates it. */
+    public Yaml definition(PodController workload) {
+        var object = workload.object();
+        return isDeclared(object) ? object : enclosingObject(object).orElse(object);
     }
 
     /** The objects that no rule has examined so far: their schema is unknown, and no rule has requested their kind. */
@@ -251,10 +244,7 @@ public final class Manifests {
 
     /** The schema of Kubernetes' API. */
     public KubernetesFields fields() {
-        if (fields == null) {
-            fields = KubernetesFields.ofRelease();
-        }
-        return fields;
+        return once(KubernetesFields.class, any -> KubernetesFields.ofRelease());
     }
 
     /** The nodes and zones of the cluster. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,21 @@ import java.util.stream.Stream;
 public final class NamespaceIndex<T> {
     private final Map<String, List<T>> byKey = new HashMap<>();
     private final Map<List<String>, List<T>> byNamespace = new HashMap<>();
+
+    /** An index of objects, each in its own namespace. */
+    public static NamespaceIndex<Yaml> of(Stream<Yaml> objects, Function<Yaml, String> key) {
+        var index = new NamespaceIndex<Yaml>();
+        objects.forEach(object -> index.add(key.apply(object), object, object));
+        return index;
+    }
+
+    /** Autoscalers by the kind and name of the workload in one field of their spec, such as {@code Deployment/api}. */
+    public static NamespaceIndex<Yaml> byTarget(List<Yaml> autoscalers, String field) {
+        return of(
+                autoscalers.stream(),
+                one -> one.textAt("spec", field, "kind").orElse("") + "/"
+                        + one.textAt("spec", field, "name").orElse(""));
+    }
 
     /** Adds a value in the namespace of an object. */
     public void add(String key, Yaml object, T value) {

@@ -47,17 +47,13 @@ public record PodController(
     }
 
     static Stream<String> labelsSetLater(Yaml object) {
-        return annotation(object, OperatorResources.LABELS_SET_LATER).stream()
+        return object.textAt("metadata", "annotations", OperatorResources.LABELS_SET_LATER).stream()
                 .flatMap(keys -> Arrays.stream(keys.split(", *", -1)));
     }
 
     /** Whether a Service selects these pods by a label that their operator sets, such as the primary's role. */
     public boolean isRoutedByOperator(Yaml service) {
         return labelsSetLater(object).anyMatch(service.textsAt("spec", "selector")::containsKey);
-    }
-
-    private static Optional<String> annotation(Yaml object, String key) {
-        return object.textAt("metadata", "annotations", key);
     }
 
     /** Whether it is a custom resource with a pod template, such as an Argo Rollout. */
@@ -109,13 +105,9 @@ public record PodController(
 
     /** Whether it only observes the stack: it has the annotation, or tolerates the control plane. */
     public boolean isInstrument() {
-        return annotation(object, INSTRUMENT).isPresent() || toleratesTheControlPlane();
-    }
-
-    private boolean toleratesTheControlPlane() {
-        return pod.listAt("tolerations").stream()
-                .flatMap(toleration -> toleration.textAt("key").stream())
-                .anyMatch("node-role.kubernetes.io/control-plane"::equals);
+        return object.textAt("metadata", "annotations", INSTRUMENT).isPresent()
+                || pod.listAt("tolerations").stream()
+                        .anyMatch(one -> one.is("node-role.kubernetes.io/control-plane", "key"));
     }
 
     /** How many of its pods can be scheduled, given its required anti-affinity to itself. */
@@ -130,9 +122,14 @@ public record PodController(
         return limit;
     }
 
+    /** How many of its replicas can be scheduled. */
+    public int schedulable(Topology topology) {
+        return Math.min(replicas, maxSchedulable(topology));
+    }
+
     /** How many of its pods one zone can hold in the worst case. */
     public int maxPodsPerZone(Topology topology) {
-        var schedulable = Math.min(replicas, maxSchedulable(topology));
+        var schedulable = schedulable(topology);
         var zones = Math.max(1, topology.zones().size());
         if (hasAntiAffinity(Zone.LABEL)) {
             return 1;
@@ -154,8 +151,13 @@ public record PodController(
 
     /** Whether two of its pods may never be in the same domain, such as {@code kubernetes.io/hostname}. */
     public boolean hasAntiAffinity(String topologyKey) {
-        return terms("podAntiAffinity", REQUIRED)
-                .anyMatch(term -> term.is(topologyKey, "topologyKey") && isSelectedBy(term));
+        return avoids(this, REQUIRED, topologyKey);
+    }
+
+    /** Whether a required or preferred anti-affinity keeps its pods out of the domains of a workload's pods. */
+    public boolean avoids(PodController other, String strength, String topologyKey) {
+        return terms("podAntiAffinity", strength)
+                .anyMatch(term -> term.is(topologyKey, "topologyKey") && other.isSelectedBy(term));
     }
 
     /** Whether an affinity term or a spread constraint selects its pods. Without a selector, it selects none. */
@@ -191,12 +193,8 @@ public record PodController(
         return pod.listAt("containers");
     }
 
-    /** The numbers and names of the ports that its containers declare. */
-    public List<String> ports() {
-        return containers().stream()
-                .flatMap(container -> container.listAt("ports").stream())
-                .flatMap(port -> Stream.of(port.textAt("containerPort"), port.textAt("name")))
-                .flatMap(Optional::stream)
-                .toList();
+    /** The seconds that its pods get to stop. */
+    public int gracePeriod() {
+        return pod.numberAt("terminationGracePeriodSeconds").orElse(30);
     }
 }

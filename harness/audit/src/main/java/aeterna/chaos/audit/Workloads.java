@@ -27,17 +27,13 @@ final class Workloads {
     private final NamespaceIndex<Yaml> byId;
     private final UnknownControllers controllers;
     private final Topology topology;
-    private final NamespaceIndex<Yaml> autoscalers = new NamespaceIndex<>();
+    private final NamespaceIndex<Yaml> autoscalers;
 
     Workloads(NamespaceIndex<Yaml> byId, List<Yaml> autoscalers, UnknownControllers controllers, Topology topology) {
         this.byId = byId;
         this.controllers = controllers;
         this.topology = topology;
-        autoscalers.forEach(autoscaler -> this.autoscalers.add(
-                autoscaler.textAt("spec", "scaleTargetRef", "kind").orElse("") + "/"
-                        + autoscaler.textAt("spec", "scaleTargetRef", "name").orElse(""),
-                autoscaler,
-                autoscaler));
+        this.autoscalers = NamespaceIndex.byTarget(autoscalers, "scaleTargetRef");
     }
 
     /** One for each object of Kubernetes' own workload kinds, and for each custom resource that contains a pod template. */

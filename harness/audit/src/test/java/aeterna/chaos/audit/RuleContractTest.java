@@ -52,10 +52,11 @@ class RuleContractTest {
         var input = InputReader.read(Path.of(""), List.of(file.toString()), InputStream.nullInputStream());
         assertThat(input.problems()).isEmpty();
         return new Audit(rules)
-                .of(Manifests.of(
+                .of(new Manifests(
                         input,
                         new TopologyFile(Path.of("kind-config"))
-                                .read(topology.find() ? topology.group(1) : "three-zones")));
+                                .read(topology.find() ? topology.group(1) : "three-zones"),
+                        false));
     }
 
     @ParameterizedTest

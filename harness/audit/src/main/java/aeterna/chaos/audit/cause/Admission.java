@@ -27,7 +27,6 @@ record Admission(Facts facts, PodSet workload) {
                     return FoundCause.of(
                             event.message().contains("failed calling webhook") ? "webhook-unavailable" : "not-created",
                             workload,
-                            Optional.empty(),
                             refused + ": " + FoundCause.quoted(event.message()));
                 });
     }

@@ -114,7 +114,6 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                 return FoundCause.of(
                                 "unreachable-endpoint",
                                 workload,
-                                Optional.empty(),
                                 kept + ". The pod stayed Ready during the network fault.")
                         .advising("Let the callers or a proxy time out and retry on another pod.");
             }

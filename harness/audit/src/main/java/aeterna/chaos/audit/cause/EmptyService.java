@@ -122,7 +122,6 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
             return FoundCause.of(
                     "no-leader",
                     workload,
-                    Optional.empty(),
                     workload.title() + " had Ready pods, but none of them had the role that Service " + hop.service()
                             + " selects.");
         }

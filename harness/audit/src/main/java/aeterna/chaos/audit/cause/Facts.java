@@ -223,9 +223,7 @@ final class Facts {
     /** The audit's first finding of one of these rules for a workload. */
     Optional<PlacedIssue> audit(PodSet workload, String... rules) {
         return workload.written()
-                .map(pods -> manifests.isDeclared(pods.object())
-                        ? pods.object()
-                        : manifests.enclosingObject(pods.object()).orElse(pods.object()))
+                .map(manifests::definition)
                 .flatMap(subject -> audit(rules)
                         .filter(found -> found.subject().equals(subject))
                         .findFirst());

@@ -13,6 +13,11 @@ import java.util.function.Supplier;
  */
 record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<PodSet> about) {
 
+    /** A cause that has no place in the manifests. */
+    static FoundCause of(String id, PodSet workload, String text) {
+        return of(id, workload, Optional.empty(), text);
+    }
+
     static FoundCause of(String id, PodSet workload, Optional<Yaml> place, String text) {
         return of(id, List.of(workload), place, text);
     }

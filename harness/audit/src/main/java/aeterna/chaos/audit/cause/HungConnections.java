@@ -30,7 +30,6 @@ record HungConnections(Facts facts, Failure failure, Hop hop, PodSet dependency)
         return Optional.of(FoundCause.of(
                         "half-open-connections",
                         dependency,
-                        Optional.empty(),
                         "Its connections still point to a pod that died without closing them: " + connections)
                 .advising("Set a socket timeout in the client of " + caller.title()
                         + ", such as socketTimeout in a JDBC URL, or TCP keepalive with a short idle time."));

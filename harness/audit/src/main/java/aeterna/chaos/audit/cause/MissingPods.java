@@ -2,6 +2,7 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
+import aeterna.chaos.audit.kubernetes.scheduling.TolerationRules;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.RunEvent;
@@ -212,15 +213,8 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                 || !fills(Spans.of(facts.fault, pod.stopped()).and(facts.held))) {
             return Optional.empty();
         }
-        var written = workload.podSpec("tolerations").stream()
-                .flatMap(list -> list.listAt().stream())
-                .toList();
-        var own = written.stream()
-                .filter(one -> one.textAt("key")
-                                .map("node.kubernetes.io/unreachable"::equals)
-                                .orElse(true)
-                        && one.textAt("effect").map("NoExecute"::equals).orElse(true))
-                .findFirst();
+        var own = workload.written()
+                .flatMap(pods -> TolerationRules.ofFailedNodes(pods).findFirst());
         var seconds = own.flatMap(one -> one.numberAt("tolerationSeconds"));
         // The default is a setting of the API server, so only the run shows it.
         var usual = (pod.stopped() < facts.held.end()

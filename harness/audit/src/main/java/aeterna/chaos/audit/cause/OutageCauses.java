@@ -199,7 +199,6 @@ final class OutageCauses {
                         .map(caller -> FoundCause.of(
                                         "needs-dependency",
                                         caller,
-                                        Optional.empty(),
                                         caller.title() + " cannot serve while Service " + hop.service()
                                                 + " is unreachable or slow.")
                                 .advising("Give these calls a short timeout and a fallback,"

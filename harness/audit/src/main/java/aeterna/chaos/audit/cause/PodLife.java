@@ -114,6 +114,11 @@ record PodLife(List<Entry.PodSeen> seen, List<Diagnostic.PodStateSeen> states, l
                 .reduce((earlier, later) -> later);
     }
 
+    /** Whether the {@link #exitAt exit} at that moment was by SIGKILL. */
+    boolean wasKilledAt(long moment) {
+        return exitAt(moment).filter(exit -> exit.code() == KILLED).isPresent();
+    }
+
     /** From that moment until the pod was Ready again, or stopped. */
     Spans untilReady(long from) {
         return Spans.of(

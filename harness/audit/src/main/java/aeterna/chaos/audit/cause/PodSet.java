@@ -98,7 +98,7 @@ record PodSet(String name, List<PodLife> pods, Optional<PodController> written) 
     }
 
     int gracePeriod() {
-        return podSpec("terminationGracePeriodSeconds").flatMap(Yaml::numberAt).orElse(30);
+        return written.map(PodController::gracePeriod).orElse(30);
     }
 
     /** Whether its pod spec or its configuration has that host name. */

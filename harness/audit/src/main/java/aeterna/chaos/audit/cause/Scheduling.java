@@ -115,7 +115,6 @@ record Scheduling(Facts facts, PodSet workload) {
                         FoundCause.of(
                                 "unschedulable",
                                 workload,
-                                Optional.empty(),
                                 "No node takes a new pod of " + workload.title() + ": " + FoundCause.quoted(message));
                 };
         var ownPodsBlock =

@@ -3,6 +3,7 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.audit.cause.Spans.Span;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
 import aeterna.chaos.model.PodState.PodStep;
+import java.util.List;
 import java.util.Optional;
 
 /** The causes of requests that were lost when pods were asked to stop. */
@@ -17,7 +18,7 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
         var stopped = workload.counted().stream()
                 .filter(pod -> pod.stopped() < facts.end && wasGraceful(pod))
                 .toList();
-        var atStop = Spans.of(stopped.stream().map(pod -> new Span(pod.stopped(), pod.stopped() + LAG)));
+        var atStop = afterStop(stopped, 0, LAG);
         var leaving = Spans.of(stopped.stream()
                 .map(pod -> new Span(pod.stopped(), Math.min(pod.deleted(), facts.end) + LAG)));
         if (failure.shareIn(leaving) < 0.9 || hop.container(facts, workload).isEmpty()) {
@@ -33,16 +34,9 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
         }
         var fixes = new Fixes(facts);
         var grace = workload.gracePeriod();
-        var hook = container.at("lifecycle", "preStop");
-        var sleep = hook.map(TerminationRules::sleepSeconds).orElse(0);
-        var killed = grace == 0
-                || stopped.stream()
-                        .anyMatch(pod -> pod.exitAt(facts.end)
-                                .filter(exit -> exit.code() == PodLife.KILLED)
-                                .isPresent());
-        var atEnd = Spans.of(stopped.stream()
-                .map(pod -> new Span(
-                        pod.stopped() + grace * Spans.SECOND - LAG, pod.stopped() + grace * Spans.SECOND + 2 * LAG)));
+        var sleep = TerminationRules.sleepSeconds(container);
+        var killed = grace == 0 || stopped.stream().anyMatch(pod -> pod.wasKilledAt(facts.end));
+        var atEnd = afterStop(stopped, grace * Spans.SECOND - LAG, grace * Spans.SECOND + 2 * LAG);
         if (grace < 30 && (killed || (sleep > 0 && sleep >= grace)) && failure.isMostlyIn(atEnd)) {
             return Optional.of(FoundCause.of(
                             "grace-period-too-short",
@@ -73,24 +67,26 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                     + " so it gets requests while its pods start and stop.")
                     .advising("Add a readinessProbe and " + delay + "."));
         }
-        if (hook.isEmpty() && failure.isMostlyIn(atStop)) {
+        if (!container.has("lifecycle", "preStop") && failure.isMostlyIn(atStop)) {
             return Optional.of(
                     FoundCause.of("no-prestop", workload, place, early + "no preStop hook delays their shutdown.")
                             .fixedBy(fixes.ofContainer(workload, container, delay, delay)));
         }
-        var atExit = Spans.of(stopped.stream()
-                .map(pod ->
-                        new Span(pod.stopped() + sleep * Spans.SECOND, pod.stopped() + sleep * Spans.SECOND + LAG)));
+        var atExit = afterStop(stopped, sleep * Spans.SECOND, sleep * Spans.SECOND + LAG);
         return Optional.of(
                         FoundCause.of(
                                         "requests-cut-off",
                                         workload,
-                                        Optional.empty(),
                                         "The pods of " + workload.title()
                                                 + " exit while they still have requests or open connections.")
                                 .advising(
                                         "On SIGTERM, finish the requests in progress and close idle connections before exiting."))
                 .filter(any -> failure.shareIn(atExit) >= 0.9);
+    }
+
+    /** The same period for each pod, counted from its stop. */
+    private static Spans afterStop(List<PodLife> pods, long from, long to) {
+        return Spans.of(pods.stream().map(pod -> new Span(pod.stopped() + from, pod.stopped() + to)));
     }
 
     /** An abrupt kill deletes the pod at once, and no hook could run. */

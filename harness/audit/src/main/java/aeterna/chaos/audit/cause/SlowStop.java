@@ -26,21 +26,17 @@ record SlowStop(Facts facts, PodSet workload) {
         }
         // SIGTERM comes only after the hook.
         for (var container : workload.written().map(PodController::containers).orElse(List.of())) {
-            var hook = container.at("lifecycle", "preStop");
             var place = container.at("lifecycle").map(hooks -> hooks.key("preStop"));
-            var sleep = hook.map(TerminationRules::sleepSeconds).orElse(0);
+            var sleep = TerminationRules.sleepSeconds(container);
             if (2L * sleep * Spans.SECOND >= took) {
                 return Optional.of(found(place, slow + ", because its preStop hook sleeps " + sleep + " s.")
                         .advising("Sleep only as long as your load balancer needs to remove the pod."));
             }
-            if (hook.isPresent() && !TerminationRules.onlySleeps(hook.get())) {
+            if (TerminationRules.doesMoreThanSleep(container)) {
                 return Optional.of(found(place, slow + ", which includes its preStop hook."));
             }
         }
-        var killed = took >= grace - Facts.BLUR
-                && pod.exitAt(facts.end)
-                        .filter(exit -> exit.code() == PodLife.KILLED)
-                        .isPresent();
+        var killed = took >= grace - Facts.BLUR && pod.wasKilledAt(facts.end);
         return Optional.of(
                 killed
                         ? found(

@@ -182,7 +182,6 @@ record Stores(Facts facts) {
                 .map(any -> FoundCause.of(
                         "no-leader",
                         workload,
-                        Optional.empty(),
                         workload.title() + " had no leader for " + Spans.seconds(without.length()) + "."));
     }
 }

@@ -88,11 +88,9 @@ public final class Checklist {
 
     private ChecklistItem replicas() {
         var few = Stream.of(
-                        few("Aeterna", pods -> "aeterna".equals(pods.labels().get("app.kubernetes.io/name"))),
-                        few(
-                                "PostgreSQL",
-                                pods -> "instance".equals(pods.labels().get("cnpg.io/podRole"))),
-                        few("Qdrant", pods -> "qdrant".equals(pods.labels().get("app.kubernetes.io/name"))))
+                        few("Aeterna", "app.kubernetes.io/name", "aeterna"),
+                        few("PostgreSQL", "cnpg.io/podRole", "instance"),
+                        few("Qdrant", "app.kubernetes.io/name", "qdrant"))
                 .flatMap(Optional::stream)
                 .toList();
         return ChecklistItem.known(
@@ -102,10 +100,11 @@ public final class Checklist {
     }
 
     /** Reports how many pods can be scheduled, if that is too few. */
-    private Optional<String> few(String component, Predicate<PodController> isPart) {
+    private Optional<String> few(String component, String label, String value) {
         var there = manifests.podControllers().stream()
-                .filter(pods -> WORKLOADS.contains(pods.kind()) && isPart.test(pods))
-                .mapToInt(pods -> Math.min(pods.replicas(), pods.maxSchedulable(manifests.topology())))
+                .filter(pods -> WORKLOADS.contains(pods.kind())
+                        && value.equals(pods.labels().get(label)))
+                .mapToInt(pods -> pods.schedulable(manifests.topology()))
                 .max()
                 .orElse(0);
         return there < LEAST ? Optional.of(component + " can run only " + there) : Optional.empty();

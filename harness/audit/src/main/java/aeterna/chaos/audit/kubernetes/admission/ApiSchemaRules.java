@@ -34,8 +34,7 @@ public final class ApiSchemaRules {
                 .fields()
                 .unknownKeys(object)
                 .forEach((path, key) -> findings.atMost(
-                                Severity.WARNING,
-                                !AVAILABILITY.matcher(path).find())
+                                Severity.WARNING, !AVAILABILITY.matcher(path).find())
                         .at(key, KubeObjects.id(object) + " " + path, "the API has no such field"));
     }
 

@@ -181,16 +181,7 @@ public final class AutoscalerRules {
 
     private record Verticals(NamespaceIndex<Yaml> byTarget) {
         static Verticals of(Manifests manifests) {
-            var index = new NamespaceIndex<Yaml>();
-            manifests
-                    .ofKind("VerticalPodAutoscaler")
-                    .forEach(vertical -> index.add(
-                            vertical.textAt("spec", "targetRef", "kind").orElse("") + "/"
-                                    + vertical.textAt("spec", "targetRef", "name")
-                                            .orElse(""),
-                            vertical,
-                            vertical));
-            return new Verticals(index);
+            return new Verticals(NamespaceIndex.byTarget(manifests.ofKind("VerticalPodAutoscaler"), "targetRef"));
         }
     }
 

@@ -6,7 +6,6 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rules for Jobs and CronJobs. */
@@ -69,9 +68,8 @@ public final class JobRules {
 
     private static void jobWithoutRetries(Manifests manifests, Findings findings) {
         Stream.concat(manifests.ofKind("Job").stream(), manifests.ofKind("CronJob").stream())
-                .forEach(job -> job.at("spec", "jobTemplate")
-                        .or(() -> Optional.of(job))
-                        .flatMap(template -> template.at("spec"))
+                .forEach(job -> job.atOrSelf("spec", "jobTemplate")
+                        .at("spec")
                         .filter(spec -> !spec.has("podFailurePolicy"))
                         .flatMap(spec -> spec.matching("0", "backoffLimit"))
                         .ifPresent(limit ->

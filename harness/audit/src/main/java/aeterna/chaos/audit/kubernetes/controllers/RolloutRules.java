@@ -44,8 +44,8 @@ public final class RolloutRules {
                     .at(
                             pods.object(),
                             pods.name(),
-                            "a rollout needs " + (places + 1)
-                                    + " pods at once, and the required anti-affinity allows " + places,
+                            "a rollout needs " + (places + 1) + " pods at once, and the required anti-affinity allows "
+                                    + places,
                             "spec: {strategy: {rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}");
         }
     }
@@ -64,21 +64,19 @@ public final class RolloutRules {
 
     private static void rolloutStopsAllPods(PodController pods, Manifests manifests, Findings findings) {
         for (var strategy : STRATEGY_FIELDS) {
-            PodCount.at(pods.object(), "spec", strategy, "rollingUpdate", "maxUnavailable")
+            var limit = pods.object().at("spec", strategy, "rollingUpdate", "maxUnavailable");
+            limit.flatMap(PodCount::at)
                     .filter(most -> pods.replicas() > 0
                             && unavailablePods(most, pods) >= pods.replicas()
                             && !Backends.services(manifests, pods).isEmpty()
                             && !mustStopFirst(pods, manifests))
                     .ifPresent(most -> findings.counting(pods)
                             .at(
-                                    pods.object()
-                                            .at("spec", strategy, "rollingUpdate", "maxUnavailable")
-                                            .orElseThrow(),
+                                    limit.orElseThrow(),
                                     pods.id(),
                                     "maxUnavailable is " + most + ", so a rollout can stop "
                                             + (pods.replicas() == 1 ? "the only pod" : "all pods at once"),
-                                    Optional.of(
-                                                    "spec: {strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}")
+                                    Optional.of("spec: {strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}")
                                             .filter(patch -> pods.kind().equals("Deployment")
                                                     && !StorePods.areStateful(pods)
                                                     && UpdateStrategy.canSurge(pods, manifests))));

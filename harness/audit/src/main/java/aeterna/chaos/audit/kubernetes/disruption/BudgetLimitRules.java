@@ -29,7 +29,6 @@ public final class BudgetLimitRules {
         var there = budget.places(manifests.topology());
         if (budget.staying() >= there && !blocksByRounding(budget, there)) {
             budget.blocking(findings)
-                    .onTopology(budget.staying() < budget.pods())
                     .at(
                             budget.place(),
                             KubeObjects.displayName(budget.object()),
@@ -52,7 +51,6 @@ public final class BudgetLimitRules {
     private static void budgetRoundsUp(EvictionBudget budget, Manifests manifests, Findings findings) {
         if (blocksByRounding(budget, budget.places(manifests.topology()))) {
             budget.blocking(findings)
-                    .onTopology(budget.staying() < budget.pods())
                     .at(
                             budget.place(),
                             KubeObjects.id(budget.object()),
@@ -168,7 +166,7 @@ public final class BudgetLimitRules {
     }
 
     private static int podsWithoutZone(PodController pods, Topology topology) {
-        var there = Math.min(pods.replicas(), pods.maxSchedulable(topology));
+        var there = pods.schedulable(topology);
         return PodClaims.holdEach(pods)
                 ? there - pods.maxPodsPerZone(topology)
                 : Math.min(there, Placement.placesWithoutAZone(pods, topology));

@@ -62,9 +62,7 @@ record EvictionBudget(Yaml object, List<PodController> over, boolean countsOther
 
     /** How many of the pods can be scheduled. */
     int places(Topology topology) {
-        return over.stream()
-                .mapToInt(pods -> Math.min(pods.replicas(), pods.maxSchedulable(topology)))
-                .sum();
+        return over.stream().mapToInt(pods -> pods.schedulable(topology)).sum();
     }
 
     /** How many pods must stay available. A percentage refers to the desired number, and is rounded up. */
@@ -118,7 +116,8 @@ record EvictionBudget(Yaml object, List<PodController> over, boolean countsOther
                         pods() == 1
                                 && over.stream()
                                         .anyMatch(workload ->
-                                                workload.controller().mustRunAlone()));
+                                                workload.controller().mustRunAlone()))
+                .onTopology(staying() < pods());
     }
 
     boolean hasTwoVoters() {

@@ -43,7 +43,7 @@ public final class QuorumRules {
     }
 
     private static int scheduledVoters(PodController pods, Topology topology) {
-        return Math.min(pods.replicas(), pods.maxSchedulable(topology)) + pods.voters() - pods.replicas();
+        return pods.schedulable(topology) + pods.voters() - pods.replicas();
     }
 
     private static boolean losesMajority(PodController pods, int lost, Topology topology) {

@@ -33,8 +33,8 @@ public final class RunbookRules {
                         .limit(2)
                         .toList();
                 named.stream()
-                        .filter(pods -> named.size() == 1
-                                && !hasOrdinal(pods, Integer.parseInt(numbered.group(2)), manifests))
+                        .filter(pods ->
+                                named.size() == 1 && !hasOrdinal(pods, Integer.parseInt(numbered.group(2)), manifests))
                         .forEach(pods ->
                                 findings.at(command.place(), pods.id(), "the workload has no pod named " + pod));
             }
@@ -55,17 +55,12 @@ public final class RunbookRules {
             "Look up the primary first, for example with kubectl get cluster NAME -o jsonpath={.status.currentPrimary}.",
             "https://cloudnative-pg.io/docs/1.30/failover/",
             "PostgresPrimaryLossScenario",
-            RunbookRules::primaryAssumedByOrdinal);
+            Rule.forEach(Manifests::podControllers, RunbookRules::primaryAssumedByOrdinal));
 
-    private static void primaryAssumedByOrdinal(Manifests manifests, Findings findings) {
-        manifests.podControllers().stream()
-                .filter(pods -> pods.kind().equals("StatefulSet")
-                        && pods.replicas() > 1
-                        && !manifests.isDeclared(pods.object()))
-                .forEach(pods -> reportDeletionsByOrdinal(pods, manifests, findings));
-    }
-
-    private static void reportDeletionsByOrdinal(PodController pods, Manifests manifests, Findings findings) {
+    private static void primaryAssumedByOrdinal(PodController pods, Manifests manifests, Findings findings) {
+        if (!pods.kind().equals("StatefulSet") || pods.replicas() < 2 || manifests.isDeclared(pods.object())) {
+            return;
+        }
         var numbered = Pattern.compile(Pattern.quote(pods.name()) + "-\\d{1,4}");
         for (var command : manifests.commands()) {
             command.deletedPods().stream()
@@ -86,20 +81,17 @@ public final class RunbookRules {
             "Stop or isolate all nodes of the zone at the same time.",
             "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#voluntary-and-involuntary-disruptions",
             "ZoneOutageScenario",
-            RunbookRules::drainAsZoneOutage);
+            Rule.forEach(Manifests::commands, RunbookRules::drainAsZoneOutage));
 
     private static final Pattern OUTAGE =
             Pattern.compile("(?i)\\b(zones?|azs?|regions?)\\b.*\\b(fail\\w*|outages?|loss|lost|down)\\b"
                     + "|\\b(fail\\w*|outages?|loss|lost)\\b.*\\b(zones?|azs?|regions?)\\b");
 
-    private static void drainAsZoneOutage(Manifests manifests, Findings findings) {
-        manifests.commands().stream()
-                .filter(command -> command.is("kubectl", "drain")
-                        && OUTAGE.matcher(command.said()).find())
-                .forEach(command -> findings.at(
-                        command.place(),
-                        command.toString(),
-                        "a drain shuts pods down gracefully, and an outage does not"));
+    private static void drainAsZoneOutage(Command command, Manifests manifests, Findings findings) {
+        if (command.is("kubectl", "drain") && OUTAGE.matcher(command.said()).find()) {
+            findings.at(
+                    command.place(), command.toString(), "a drain shuts pods down gracefully, and an outage does not");
+        }
     }
 
     /** A runbook that drains a node and does not uncordon it. */

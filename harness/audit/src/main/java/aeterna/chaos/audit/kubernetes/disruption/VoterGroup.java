@@ -5,7 +5,6 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
-import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -89,7 +88,7 @@ record VoterGroup(List<PodController> members) {
         if (areSpreadTogether(PodController.HOSTNAME)) {
             most = Math.min(most, nodes * evenShare(topology.workers().size()));
         }
-        return everyPair((one, other) -> avoids(one, other, PodController.REQUIRED, PodController.HOSTNAME))
+        return everyPair((one, other) -> one.avoids(other, PodController.REQUIRED, PodController.HOSTNAME))
                 ? Math.min(most, nodes)
                 : most;
     }
@@ -102,8 +101,8 @@ record VoterGroup(List<PodController> members) {
     boolean preferDifferentZones() {
         return everyPair((one, other) -> one.object().equals(other.object())
                 ? Placement.keepsApart(one, Zone.LABEL)
-                : avoids(one, other, PodController.PREFERRED, Zone.LABEL)
-                        || constraints(one, Zone.LABEL).anyMatch(other::isSelectedBy));
+                : one.avoids(other, PodController.PREFERRED, Zone.LABEL)
+                        || Placement.constraints(one, Zone.LABEL).anyMatch(other::isSelectedBy));
     }
 
     /** Whether any two pods have the relation, in either direction. */
@@ -117,27 +116,18 @@ record VoterGroup(List<PodController> members) {
     /** Unlike an anti-affinity, a constraint binds only the pods that have it. */
     private boolean areSpreadTogether(String topologyKey) {
         return members.stream()
-                .allMatch(pods -> constraints(pods, topologyKey)
+                .allMatch(pods -> Placement.constraints(pods, topologyKey)
                         .anyMatch(constraint -> Placement.isHard(constraint)
                                 && constraint.is("1", "maxSkew")
                                 && members.stream().allMatch(other -> other.isSelectedBy(constraint))));
-    }
-
-    private static Stream<Yaml> constraints(PodController pods, String topologyKey) {
-        return Placement.constraints(pods).filter(constraint -> constraint.is(topologyKey, "topologyKey"));
-    }
-
-    private static boolean avoids(PodController one, PodController other, String strength, String topologyKey) {
-        return one.terms("podAntiAffinity", strength)
-                .anyMatch(term -> term.is(topologyKey, "topologyKey") && other.isSelectedBy(term));
     }
 
     private static boolean canShareAZone(PodController one, PodController other) {
         var here = requiredZones(one);
         var there = requiredZones(other);
         return (here.isEmpty() || there.isEmpty() || !Collections.disjoint(here, there))
-                && !avoids(one, other, PodController.REQUIRED, Zone.LABEL)
-                && !avoids(other, one, PodController.REQUIRED, Zone.LABEL);
+                && !one.avoids(other, PodController.REQUIRED, Zone.LABEL)
+                && !other.avoids(one, PodController.REQUIRED, Zone.LABEL);
     }
 
     /** Empty if the pods are not limited to named zones. */

@@ -43,7 +43,7 @@ public final class SidecarRules {
 
     private static void sidecarStopsFirst(PodController pods, Manifests manifests, Findings findings) {
         for (var application : pods.containers()) {
-            var serves = sleepSeconds(application);
+            var serves = TerminationRules.sleepSeconds(application);
             // A store's own proxy is in front of it, and the members of a store address each other.
             if (serves == 0
                     || isAuxiliary(application)
@@ -52,7 +52,7 @@ public final class SidecarRules {
             }
             var config = new ContainerConfig(application, pods, manifests);
             pods.containers().stream()
-                    .filter(sidecar -> sleepSeconds(sidecar) < serves
+                    .filter(sidecar -> TerminationRules.sleepSeconds(sidecar) < serves
                             && !mayWait(sidecar)
                             && !isAuxiliary(sidecar)
                             && uses(config, sidecar))
@@ -60,24 +60,15 @@ public final class SidecarRules {
                             sidecar,
                             pods.id(),
                             "container " + Backends.name(application) + " serves for "
-                                    + (serves - sleepSeconds(sidecar)) + " s after container " + Backends.name(sidecar)
-                                    + ", which it uses, is told to stop"));
+                                    + (serves - TerminationRules.sleepSeconds(sidecar)) + " s after container "
+                                    + Backends.name(sidecar) + ", which it uses, is told to stop"));
         }
-    }
-
-    private static int sleepSeconds(Yaml container) {
-        return container
-                .at("lifecycle", "preStop")
-                .map(TerminationRules::sleepSeconds)
-                .orElse(0);
     }
 
     /** Whether it has a hook or a setting that delays its shutdown for an unknown time. */
     private static boolean mayWait(Yaml sidecar) {
         var settings = Containers.settings(sidecar);
-        return sidecar.at("lifecycle", "preStop")
-                        .filter(hook -> !TerminationRules.onlySleeps(hook))
-                        .isPresent()
+        return TerminationRules.doesMoreThanSleep(sidecar)
                 || OWN_DELAY.matcher(settings).find()
                 || TerminationRules.SHUTDOWN_DELAY.matcher(settings).find();
     }

@@ -13,7 +13,6 @@ import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -61,12 +60,7 @@ public final class TerminationRules {
                         "container " + Backends.name(container) + " can stop while Service "
                                 + KubeObjects.displayName(services.get(0)) + " still sends it requests",
                         "spec: {template: {spec: {"
-                                + (pods.pod()
-                                                        .numberAt("terminationGracePeriodSeconds")
-                                                        .orElse(30)
-                                                < 10
-                                        ? "terminationGracePeriodSeconds: 30, "
-                                        : "")
+                                + (pods.gracePeriod() < 10 ? "terminationGracePeriodSeconds: 30, " : "")
                                 + "containers: [{name: " + YamlText.of(Backends.name(container))
                                 + ", lifecycle: {preStop: {sleep: {seconds: 5}}}}]}}}"));
     }
@@ -115,7 +109,7 @@ public final class TerminationRules {
                                 "the preStop hook of container " + Backends.name(container) + " runs "
                                         + command.get(0) + ", which "
                                         + container.textAt("image").orElse("") + " does not contain",
-                                sleepPatch(command, container, pods));
+                                sleepPatch(container, pods));
             }
         }
     }
@@ -142,8 +136,8 @@ public final class TerminationRules {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    private static Optional<String> sleepPatch(List<String> command, Yaml container, PodController pods) {
-        var sleep = ONLY_SLEEPS.matcher(String.join(" ", command));
+    private static Optional<String> sleepPatch(Yaml container, PodController pods) {
+        var sleep = ONLY_SLEEPS.matcher(command(container));
         return sleep.matches() && pods.object().has("spec", "template") && !pods.isJob()
                 ? Optional.of("spec: {template: {spec: {containers: [{name: " + YamlText.of(Backends.name(container))
                         + ", lifecycle: {preStop: {exec: null, sleep: {seconds: " + Integer.parseInt(sleep.group(1))
@@ -165,42 +159,47 @@ public final class TerminationRules {
     private static final Pattern SLEEP = Pattern.compile("\\bsleep (\\d{1,6})\\b");
 
     private static void preStopExceedsGracePeriod(PodController pods, Manifests manifests, Findings findings) {
-        var limit = pods.pod().numberAt("terminationGracePeriodSeconds").orElse(30);
+        var limit = pods.gracePeriod();
         for (var container : pods.containers()) {
+            var sleep = sleepSeconds(container);
             container
                     .at("lifecycle", "preStop")
-                    .filter(hook -> limit > 0 && sleepSeconds(hook) >= limit)
+                    .filter(hook -> limit > 0 && sleep >= limit)
                     .ifPresent(hook -> findings
                             // A sidecar may sleep in order to outlive the application, and a script may not reach its
                             // sleep.
                             .atMost(
                                     Severity.WARNING,
                                     pods.containers().size() > 1
-                                            || BRANCH.matcher(String.join(" ", hook.textListAt("exec", "command")))
+                                            || BRANCH.matcher(command(container))
                                                     .find())
                             .at(
                                     hook,
                                     pods.id(),
-                                    "the preStop hook of container " + Backends.name(container) + " sleeps "
-                                            + sleepSeconds(hook) + " s, and the grace period is " + limit + " s",
-                                    "spec: {template: {spec: {terminationGracePeriodSeconds: "
-                                            + (sleepSeconds(hook) + 30) + "}}}"));
+                                    "the preStop hook of container " + Backends.name(container) + " sleeps " + sleep
+                                            + " s, and the grace period is " + limit + " s",
+                                    "spec: {template: {spec: {terminationGracePeriodSeconds: " + (sleep + 30) + "}}}"));
         }
     }
 
-    /** Whether a hook does nothing but sleep. */
-    public static boolean onlySleeps(Yaml hook) {
-        return hook.has("sleep")
-                || ONLY_SLEEPS
-                        .matcher(String.join(" ", hook.textListAt("exec", "command")))
-                        .matches();
+    /** Whether a container has a preStop hook that does more than sleep. */
+    public static boolean doesMoreThanSleep(Yaml container) {
+        return container.has("lifecycle", "preStop")
+                && !container.has("lifecycle", "preStop", "sleep")
+                && !ONLY_SLEEPS.matcher(command(container)).matches();
     }
 
-    /** How long a hook sleeps; zero if it does not. */
-    public static int sleepSeconds(Yaml hook) {
-        var command = SLEEP.matcher(String.join(" ", hook.textListAt("exec", "command")));
-        return hook.numberAt("sleep", "seconds")
+    /** How long a container's preStop hook sleeps; zero if it does not. */
+    public static int sleepSeconds(Yaml container) {
+        var command = SLEEP.matcher(command(container));
+        return container
+                .numberAt("lifecycle", "preStop", "sleep", "seconds")
                 .orElseGet(() -> command.find() ? Integer.parseInt(command.group(1)) : 0);
+    }
+
+    /** The command of a container's preStop hook, as one line. */
+    private static String command(Yaml container) {
+        return String.join(" ", container.textListAt("lifecycle", "preStop", "exec", "command"));
     }
 
     /** A stateful workload with terminationGracePeriodSeconds: 0. */

@@ -8,6 +8,7 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Set;
@@ -41,8 +42,7 @@ public final class NetworkPolicyRules {
                 .filter(port -> !used.contains(port.text()))
                 .toList();
         // Pods that declare no port can listen on any.
-        if (unused.isEmpty()
-                || selected.stream().allMatch(pods -> pods.ports().isEmpty())) {
+        if (unused.isEmpty() || selected.stream().noneMatch(NetworkPolicyRules::declaresPorts)) {
             return;
         }
         var cut = selected.stream()
@@ -70,10 +70,15 @@ public final class NetworkPolicyRules {
                                         .collect(Collectors.joining(", ")));
     }
 
+    private static boolean declaresPorts(PodController pods) {
+        return pods.containers().stream()
+                .flatMap(container -> container.listAt("ports").stream())
+                .anyMatch(port -> Backends.aliases(port).findAny().isPresent());
+    }
+
     private static Stream<String> usedPorts(PodController pods, Manifests manifests) {
         return Stream.concat(
-                Backends.ports(pods).stream()
-                        .flatMap(port -> Stream.of("containerPort", "name").flatMap(key -> port.textAt(key).stream())),
+                Backends.ports(pods).stream().flatMap(Backends::aliases),
                 manifests.selecting("Service", pods).stream()
                         .flatMap(service -> service.listAt("spec", "ports").stream())
                         .map(Backends::target));
@@ -94,6 +99,7 @@ public final class NetworkPolicyRules {
             var blocked = blocked(service.listAt("spec", "ports"), pods, manifests);
             if (!blocked.isEmpty() && !pods.isJob()) {
                 var policies = PolicyPorts.closing(manifests, pods, "Ingress");
+                var targets = blocked.stream().map(Backends::target).toList();
                 // A default-deny policy is usually complemented by policies in other files.
                 var deniesAll = policies.stream()
                         .allMatch(policy -> policy.listAt("spec", "ingress").isEmpty());
@@ -106,16 +112,12 @@ public final class NetworkPolicyRules {
                         .atMost(
                                 Severity.INFO,
                                 Backends.clientPorts(service)
-                                        .noneMatch(port -> blocked.stream()
-                                                .anyMatch(one ->
-                                                        Backends.target(one).equals(Backends.target(port)))))
+                                        .map(Backends::target)
+                                        .noneMatch(targets::contains))
                         .at(
                                 blocked.get(0),
                                 KubeObjects.id(service),
-                                "port "
-                                        + blocked.stream()
-                                                .map(Backends::target)
-                                                .collect(Collectors.joining(", ")) + " of " + pods.name()
+                                "port " + String.join(", ", targets) + " of " + pods.name()
                                         + " is not allowed by the NetworkPolicy "
                                         + policies.stream()
                                                 .map(KubeObjects::displayName)
@@ -145,14 +147,8 @@ public final class NetworkPolicyRules {
 
     /** The number and the name by which a policy can refer to the target of a Service port. */
     private static Set<String> portAliases(Yaml port, PodController pods) {
-        var target = Set.of(Backends.target(port));
-        return Stream.concat(
-                        target.stream(),
-                        Backends.ports(pods).stream()
-                                .filter(listening -> Backends.isOneOf(listening, target))
-                                .flatMap(listening -> Stream.of("containerPort", "name")
-                                        .flatMap(key -> listening.textAt(key).stream())))
-                .collect(Collectors.toSet());
+        return PodTemplates.portAliases(
+                Backends.target(port), PodTemplates.allContainers(pods.pod()).toList());
     }
 
     /** Egress NetworkPolicies that allow some traffic but not DNS. */
@@ -182,7 +178,7 @@ public final class NetworkPolicyRules {
                             KubeObjects.namespace(pods.object()).equals("kube-system")
                                     || rules.stream().allMatch(NetworkPolicyRules::allowsOnlyAddresses))
                     .at(
-                            policies.get(0).at("spec", "egress").orElse(policies.get(0)),
+                            policies.get(0).atOrSelf("spec", "egress"),
                             pods.id(),
                             "the egress policies allow some destinations, but not the cluster DNS");
         }

@@ -40,19 +40,14 @@ final class PolicyPorts {
         return ports.isEmpty()
                 || ports.stream()
                         .filter(open -> open.textAt("protocol").orElse("TCP").equals(protocol))
-                        .anyMatch(open -> open.textAt("port")
-                                        .filter(one -> !port.contains(one))
-                                        .isEmpty()
-                                || port.stream().anyMatch(one -> isInRange(one, open)));
+                        .anyMatch(
+                                open -> open.textAt("port").map(port::contains).orElse(true)
+                                        || port.stream().anyMatch(one -> isInRange(one, open)));
     }
 
     private static boolean isInRange(String port, Yaml range) {
         return port.matches("\\d{1,5}")
-                && range.numberAt("port")
-                        .filter(first -> first <= Integer.parseInt(port))
-                        .isPresent()
-                && range.numberAt("endPort")
-                        .filter(last -> last >= Integer.parseInt(port))
-                        .isPresent();
+                && range.numberAt("port").orElse(Integer.MAX_VALUE) <= Integer.parseInt(port)
+                && range.numberAt("endPort").orElse(-1) >= Integer.parseInt(port);
     }
 }

@@ -58,8 +58,7 @@ public final class ProxyRules {
                     ? Stream.concat(
                             found(NGINX_PASS, text).filter(host -> !upstreams.contains(host)),
                             found(NGINX_SERVER, text))
-                    : found(HAPROXY_SERVER, text)
-                            .filter(host -> !pods.config().contains(HAPROXY_RESOLVES));
+                    : found(HAPROXY_SERVER, text).filter(host -> !pods.config().contains(HAPROXY_RESOLVES));
             var services = hosts.distinct()
                     .flatMap(host -> headless(host, pods, manifests).stream())
                     .map(KubeObjects::displayName)

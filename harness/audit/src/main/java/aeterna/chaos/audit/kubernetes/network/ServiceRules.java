@@ -49,7 +49,7 @@ public final class ServiceRules {
                         Severity.INFO,
                         !unreachable && (!named || clients.stream().noneMatch(targets::contains)))
                 .at(
-                        missing.get(0).at("targetPort").orElse(missing.get(0)),
+                        missing.get(0).atOrSelf("targetPort"),
                         KubeObjects.id(service),
                         "no container of "
                                 + selected.stream().map(PodController::name).collect(Collectors.joining(" or "))
@@ -163,19 +163,17 @@ public final class ServiceRules {
     private static void missingIngressBackend(Yaml ingress, Manifests manifests, Findings findings) {
         // Without any Service in the namespace, the Services are in other files.
         if (manifests.hasKind("Service", KubeObjects.namespace(ingress))) {
-            backends(ingress)
-                    .filter(backend -> service(backend, ingress, manifests)
-                            .filter(service -> hasPort(backend, service))
-                            .isEmpty())
-                    .forEach(backend -> findings.unless(manifests
-                                    .unknownController(ingress)
-                                    .filter(doubt -> service(backend, ingress, manifests)
-                                            .isEmpty()))
+            for (var backend : backends(ingress).toList()) {
+                var name = backend.textAt("name").orElse("");
+                var service = manifests.named("Service", name, KubeObjects.namespace(ingress));
+                if (service.isEmpty() || !hasPort(backend, service.get())) {
+                    findings.unless(manifests.unknownController(ingress).filter(doubt -> service.isEmpty()))
                             .at(
                                     backend,
                                     KubeObjects.id(ingress),
-                                    "there is no Service "
-                                            + backend.textAt("name").orElse("") + " with port " + port(backend)));
+                                    "there is no Service " + name + " with port " + port(backend));
+                }
+            }
         }
     }
 
@@ -193,10 +191,6 @@ public final class ServiceRules {
         return backend.textAt("port", "number")
                 .or(() -> backend.textAt("port", "name"))
                 .orElse("");
-    }
-
-    private static Optional<Yaml> service(Yaml backend, Yaml ingress, Manifests manifests) {
-        return manifests.named("Service", backend.textAt("name").orElse(""), KubeObjects.namespace(ingress));
     }
 
     private static boolean hasPort(Yaml backend, Yaml service) {

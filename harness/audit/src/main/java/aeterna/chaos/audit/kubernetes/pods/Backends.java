@@ -89,9 +89,12 @@ public final class Backends {
 
     /** Whether the number or the name of a container port is in the set. */
     public static boolean isOneOf(Yaml containerPort, Set<String> ports) {
-        return Stream.of("containerPort", "name")
-                .flatMap(key -> containerPort.textAt(key).stream())
-                .anyMatch(ports::contains);
+        return aliases(containerPort).anyMatch(ports::contains);
+    }
+
+    /** The number and the name of a container port. */
+    public static Stream<String> aliases(Yaml containerPort) {
+        return Stream.of("containerPort", "name").flatMap(key -> containerPort.textAt(key).stream());
     }
 
     /** A container's name. */

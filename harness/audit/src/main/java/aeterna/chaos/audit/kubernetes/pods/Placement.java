@@ -34,20 +34,20 @@ public final class Placement {
     }
 
     public static boolean keepsApart(PodController pods, String topologyKey, int replicas) {
-        var avoided = Stream.of(PodController.REQUIRED, PodController.PREFERRED)
-                .flatMap(strength -> pods.terms("podAntiAffinity", strength))
-                .filter(term -> pods.isSelectedBy(term))
-                .flatMap(term -> term.textAt("topologyKey").stream());
-        var spread = constraints(pods)
-                .filter(constraint -> constraint.numberAt("maxSkew").orElse(1) < replicas)
-                .flatMap(constraint -> constraint.textAt("topologyKey").stream());
-        return Stream.concat(avoided, spread).anyMatch(topologyKey::equals);
+        return pods.hasAntiAffinity(topologyKey)
+                || pods.avoids(pods, PodController.PREFERRED, topologyKey)
+                || constraints(pods, topologyKey)
+                        .anyMatch(one -> one.numberAt("maxSkew").orElse(1) < replicas);
     }
 
     /** The constraints that spread these pods, and not others. */
     public static Stream<Yaml> constraints(PodController pods) {
-        return pods.pod().listAt("topologySpreadConstraints").stream()
-                .filter(constraint -> pods.isSelectedBy(constraint));
+        return pods.pod().listAt("topologySpreadConstraints").stream().filter(pods::isSelectedBy);
+    }
+
+    /** The constraints that spread these pods over one kind of domain. */
+    public static Stream<Yaml> constraints(PodController pods, String topologyKey) {
+        return constraints(pods).filter(constraint -> constraint.is(topologyKey, "topologyKey"));
     }
 
     public static boolean isHard(Yaml constraint) {
@@ -62,16 +62,11 @@ public final class Placement {
             if (pods.hasAntiAffinity(key)) {
                 most = Math.min(most, left);
             }
-            most = Math.min(
-                    most,
-                    constraints(pods)
-                            .filter(constraint -> isHard(constraint)
-                                    && constraint.is(key, "topologyKey")
-                                    && countsTheEmpty(constraint, left))
-                            .mapToInt(constraint ->
-                                    left * constraint.numberAt("maxSkew").orElse(1))
-                            .min()
-                            .orElse(Integer.MAX_VALUE));
+            most = constraints(pods, key)
+                    .filter(constraint -> isHard(constraint) && countsTheEmpty(constraint, left))
+                    .mapToInt(
+                            constraint -> left * constraint.numberAt("maxSkew").orElse(1))
+                    .reduce(most, Math::min);
         }
         return most;
     }

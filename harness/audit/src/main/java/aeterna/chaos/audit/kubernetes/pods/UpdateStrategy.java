@@ -9,17 +9,12 @@ public final class UpdateStrategy {
 
     /** How many pods can be unavailable during a rollout. If both limits round to zero, Kubernetes allows one. */
     public static int mostAway(PodController pods) {
-        return isRecreated(pods)
-                ? pods.replicas()
-                : Math.max(
-                        PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxSurge")
-                                        .filter(surge -> surge.roundedUp(pods.replicas()) == 0)
-                                        .isPresent()
-                                ? 1
-                                : 0,
-                        PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxUnavailable")
-                                .orElse(new PodCount("25%"))
-                                .roundedDown(pods.replicas()));
+        var surge = PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxSurge")
+                .map(count -> count.roundedUp(pods.replicas()));
+        var unavailable = PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxUnavailable")
+                .orElse(new PodCount("25%"))
+                .roundedDown(pods.replicas());
+        return isRecreated(pods) ? pods.replicas() : Math.max(surge.orElse(1) == 0 ? 1 : 0, unavailable);
     }
 
     /** Whether one more pod can be scheduled next to the old ones. */

@@ -74,7 +74,7 @@ public final class TolerationRules {
     }
 
     /** The tolerations that keep pods on a failed node. One without a key tolerates every taint. */
-    private static Stream<Yaml> ofFailedNodes(PodController pods) {
+    public static Stream<Yaml> ofFailedNodes(PodController pods) {
         return pods.pod().listAt("tolerations").stream()
                 .filter(toleration ->
                         toleration.textAt("effect").orElse("NoExecute").equals("NoExecute")

@@ -4,11 +4,11 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.stores.replication.CacheRules;
 import aeterna.chaos.audit.stores.settings.ConfigTexts;
 import aeterna.chaos.audit.stores.settings.OpalServers;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.audit.stores.settings.TimeSetting;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
@@ -40,8 +40,7 @@ public final class AlertCoverageRules {
 
     private static void longAlertDelay(AlertingRule rule, Manifests manifests, Findings findings) {
         var waits = rule.written().textAt("for").orElse("0s");
-        var urgent =
-                URGENT.contains(rule.written().textAt("labels", "severity").orElse(""));
+        var urgent = URGENT.contains(rule.written().textAt("labels", "severity").orElse(""));
         if (urgent
                 && rule.metrics().stream().anyMatch(AVAILABILITY.asPredicate())
                 && TimeSetting.seconds(waits, 1).orElse(0) > PostgresCluster.PROMISED) {
@@ -119,7 +118,7 @@ public final class AlertCoverageRules {
         manifests.ofKind(OperatorKind.DRAGONFLY).forEach(cache -> stores.put(cache, CACHE));
         manifests.podControllers().stream()
                 .filter(pods ->
-                        pods.isLongRunning() && pods.containers().stream().anyMatch(CacheRules::isCache))
+                        pods.isLongRunning() && pods.containers().stream().anyMatch(DataStore.REDIS::runsIn))
                 .forEach(pods -> stores.put(pods.object(), CACHE));
         OpalServers.of(manifests).forEach(servers -> stores.put(servers.pods().object(), OPAL));
         return stores;

@@ -52,8 +52,7 @@ public final class AlertDeliveryRules {
                     .flatMap(AlertDeliveryRules::receivers)
                     .filter(name -> !there.contains(name))
                     .distinct()
-                    .forEach(name ->
-                            findings.at(text, "Alertmanager", "a route uses the undefined receiver " + name));
+                    .forEach(name -> findings.at(text, "Alertmanager", "a route uses the undefined receiver " + name));
         }
     }
 

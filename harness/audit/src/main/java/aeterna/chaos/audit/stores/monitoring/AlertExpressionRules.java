@@ -78,9 +78,7 @@ public final class AlertExpressionRules {
     private static void alertOnQdrantPeerCount(AlertingRule rule, Manifests manifests, Findings findings) {
         if (LOW_PEER_COUNT.matcher(rule.line()).find()) {
             findings.at(
-                    rule.place(),
-                    rule.name(),
-                    "cluster_peers_total counts all members, including those that are down");
+                    rule.place(), rule.name(), "cluster_peers_total counts all members, including those that are down");
         }
     }
 

@@ -25,16 +25,11 @@ public final class BackupRules {
             Rule.forKind(OperatorKind.CNPG_SCHEDULED_BACKUP, BackupRules::fiveFieldBackupSchedule));
 
     private static void fiveFieldBackupSchedule(Yaml backup, Manifests manifests, Findings findings) {
-        backup.at("spec", "schedule")
-                .ifPresent(schedule -> checkSchedule(findings, schedule, KubeObjects.id(backup)));
-    }
-
-    private static void checkSchedule(Findings findings, Yaml schedule, String id) {
-        var fields = schedule.textAt().orElse("").strip().split("\\s+", -1);
+        var fields = backup.textAt("spec", "schedule").orElse("").strip().split("\\s+", -1);
         if (fields.length == 5 && !fields[0].startsWith("@")) {
             findings.at(
-                    schedule,
-                    id,
+                    backup.atOrSelf("spec", "schedule"),
+                    KubeObjects.id(backup),
                     "'" + String.join(" ", fields) + "' is read as second " + fields[0] + ", minute " + fields[1]
                             + ", hour " + fields[2],
                     "spec: {schedule: " + YamlText.of("0 " + String.join(" ", fields)) + "}");

@@ -60,8 +60,8 @@ public final class FailoverRules {
             findings.at(
                     cluster.place("primaryLease"),
                     cluster.id(),
-                    "a standby waits " + lease
-                            + " s for the lease of a failed primary, so a failover takes at least " + whole + " s",
+                    "a standby waits " + lease + " s for the lease of a failed primary, so a failover takes at least "
+                            + whole + " s",
                     "spec: {primaryLease: {leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds:"
                             + " 1}}");
         }
@@ -87,8 +87,7 @@ public final class FailoverRules {
             findings.at(
                     cluster.place("probes", "readiness"),
                     cluster.id(),
-                    "a hung primary is detected after " + noticed + " s, so a failover takes at least " + whole
-                            + " s",
+                    "a hung primary is detected after " + noticed + " s, so a failover takes at least " + whole + " s",
                     "spec: {probes: {readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}}}");
         }
     }

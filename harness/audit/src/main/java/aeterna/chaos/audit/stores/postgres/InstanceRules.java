@@ -27,9 +27,7 @@ public final class InstanceRules {
 
     private static void singleInstance(PostgresCluster cluster, Manifests manifests, Findings findings) {
         if (cluster.instances() < 2
-                && cluster.pods(manifests)
-                        .flatMap(PodController::replicasDoubt)
-                        .isEmpty()) {
+                && cluster.pods(manifests).flatMap(PodController::replicasDoubt).isEmpty()) {
             findings.at(cluster.place("instances"), cluster.id(), "there is one instance and no standby");
         }
     }
@@ -75,10 +73,7 @@ public final class InstanceRules {
                     .filter(NOT_ON_JOBS::contains)
                     .filter(label -> !constraint.is("ScheduleAnyway", "whenUnsatisfiable"))
                     .forEach(label -> findings.at(
-                            constraint
-                                    .get("labelSelector")
-                                    .get("matchLabels")
-                                    .get(label),
+                            constraint.get("labelSelector").get("matchLabels").get(label),
                             cluster.id(),
                             "the Jobs that create the instances' volumes have no label " + label
                                     + ", so they can choose a zone that is already used"));

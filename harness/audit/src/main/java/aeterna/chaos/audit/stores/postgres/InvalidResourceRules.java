@@ -78,8 +78,6 @@ public final class InvalidResourceRules {
                         .at(
                                 object.get("spec").get("cluster").get("name"),
                                 KubeObjects.id(object),
-                                "there is no Cluster "
-                                        + object.textAt("spec", "cluster", "name")
-                                                .orElse("")));
+                                "there is no Cluster " + PostgresCluster.clusterName(object)));
     }
 }

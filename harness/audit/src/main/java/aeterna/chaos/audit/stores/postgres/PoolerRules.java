@@ -136,8 +136,8 @@ public final class PoolerRules {
             Rule.forKind(OperatorKind.CNPG_POOLER, PoolerRules::poolerWithoutPreStop));
 
     private static void poolerWithoutPreStop(Yaml pooler, Manifests manifests, Findings findings) {
-        var waits = PodTemplates.containers(pooler).stream()
-                .anyMatch(container -> container.has("lifecycle", "preStop"));
+        var waits =
+                PodTemplates.containers(pooler).stream().anyMatch(container -> container.has("lifecycle", "preStop"));
         if (!waits) {
             findings.at(
                     pooler.atOrSelf("spec", "template"),

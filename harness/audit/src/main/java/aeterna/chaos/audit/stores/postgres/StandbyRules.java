@@ -97,8 +97,7 @@ public final class StandbyRules {
                         names,
                         cluster.id(),
                         "CloudNativePG rejects synchronous_standby_names"
-                                + explainStandbyNames(
-                                        cluster, names.textAt().orElse("")),
+                                + explainStandbyNames(cluster, names.textAt().orElse("")),
                         Optional.of(SYNCHRONOUS_PATCH)
                                 .filter(patch -> cluster.instances() > 2
                                         && cluster.parameter("synchronous_standby_names")
@@ -146,13 +145,12 @@ public final class StandbyRules {
                         cluster.place("postgresql"),
                         cluster.id(),
                         "replication is asynchronous",
-                        Optional.of(
-                                        "spec: {postgresql: {synchronous: {method: any, number: 1, failoverQuorum: true}"
-                                                + (cluster.parameter("wal_receiver_timeout")
-                                                                .isEmpty()
-                                                        ? ", parameters: {wal_receiver_timeout: 60s}"
-                                                        : "")
-                                                + "}}")
+                        Optional.of("spec: {postgresql: {synchronous: {method: any, number: 1, failoverQuorum: true}"
+                                        + (cluster.parameter("wal_receiver_timeout")
+                                                        .isEmpty()
+                                                ? ", parameters: {wal_receiver_timeout: 60s}"
+                                                : "")
+                                        + "}}")
                                 .filter(patch -> cluster.canAffordConfirmation(manifests)));
             } else if (commit.isPresent()) {
                 findings.at(
@@ -231,9 +229,7 @@ public final class StandbyRules {
 
     /** A quarter of the volume that holds the WAL. */
     private static Optional<String> slotWalLimit(PostgresCluster cluster) {
-        return cluster.spec()
-                .at("walStorage")
-                .or(() -> cluster.spec().at("storage"))
+        return cluster.walVolume()
                 .flatMap(volume -> volume.textAt("size"))
                 .filter(size -> size.matches("[1-9]\\d{0,4}Gi"))
                 .map(size -> Integer.parseInt(size.replace("Gi", "")) * 256 + "MB");
@@ -248,8 +244,7 @@ public final class StandbyRules {
                     cluster.id(),
                     "the primary keeps unlimited WAL for a standby that is down",
                     slotWalLimit(cluster)
-                            .map(size ->
-                                    "spec: {postgresql: {parameters: {max_slot_wal_keep_size: " + size + "}}}"));
+                            .map(size -> "spec: {postgresql: {parameters: {max_slot_wal_keep_size: " + size + "}}}"));
         }
     }
 }

@@ -50,9 +50,7 @@ public final class WalRules {
             SIZES.forEach(name -> cluster.parameter(name)
                     .ifPresent(value -> parameters.put(
                             name, new Parameter(cluster.place("postgresql", "parameters", name), value))));
-            cluster.spec()
-                    .at("walStorage")
-                    .or(() -> cluster.spec().at("storage"))
+            cluster.walVolume()
                     .flatMap(volume -> volume.textAt("size")
                             .or(() -> volume.textAt("pvcTemplate", "resources", "requests", "storage")))
                     .flatMap(ByteSize::ofQuantity)

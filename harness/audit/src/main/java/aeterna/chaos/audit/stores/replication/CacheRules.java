@@ -8,7 +8,6 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.floor.QuorumSystem;
-import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
@@ -93,8 +92,7 @@ public final class CacheRules {
                     KubeObjects.id(cache),
                     "there is one instance and no replica",
                     Optional.of(TOLERATIONS_PATCH + "  replicas: 2\n")
-                            .filter(patch ->
-                                    cache.listAt("spec", "tolerations").isEmpty()));
+                            .filter(patch -> cache.listAt("spec", "tolerations").isEmpty()));
         }
     }
 
@@ -118,10 +116,6 @@ public final class CacheRules {
         if (!cache.has("spec", "snapshot")) {
             findings.at(cache, KubeObjects.id(cache), "no snapshots are configured", SNAPSHOT_PATCH);
         }
-    }
-
-    public static boolean isCache(Yaml container) {
-        return DataStore.REDIS.runsIn(container);
     }
 
     /** Sentinels that cannot authorize a failover when one of them is down. */

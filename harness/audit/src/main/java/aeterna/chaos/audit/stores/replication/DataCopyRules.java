@@ -73,17 +73,13 @@ public final class DataCopyRules {
     }
 
     private static boolean replicates(Manifests manifests, String name) {
-        var classes = manifests.named("StorageClass", name, "").stream().toList();
-        // A StorageClass that is not in the input is judged by its name.
-        return classes.isEmpty()
-                ? name.contains("replicated")
-                : classes.stream()
-                        .map(storageClass -> storageClass.textsAt("parameters"))
-                        .anyMatch(
-                                parameters -> !Set.of("", "1").contains(parameters.getOrDefault("numberOfReplicas", ""))
-                                        || parameters
-                                                .getOrDefault("replication-type", "")
-                                                .equals("regional-pd"));
+        return manifests
+                .named("StorageClass", name, "")
+                .map(storageClass -> storageClass.textsAt("parameters"))
+                .map(parameters -> !Set.of("", "1").contains(parameters.getOrDefault("numberOfReplicas", ""))
+                        || "regional-pd".equals(parameters.get("replication-type")))
+                // A StorageClass that is not in the input is judged by its name.
+                .orElse(name.contains("replicated"));
     }
 
     /** Several OPAL servers without a working broadcast channel. */

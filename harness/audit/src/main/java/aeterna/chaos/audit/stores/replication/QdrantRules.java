@@ -7,7 +7,7 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.QdrantPeers;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.yaml.Yaml;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /** The rules for Qdrant clusters. */
 public final class QdrantRules {
@@ -23,41 +23,30 @@ public final class QdrantRules {
             "QdrantPeerLossScenario",
             Rule.forEach(QdrantPeers::of, QdrantRules::unclusteredQdrantReplicas));
 
-    private static void unclusteredQdrantReplicas(QdrantPeers qdrant, Manifests manifests, Findings findings) {
-        if (qdrant.pods().replicas() > 1) {
-            var together = qdrant.setting("cluster", "enabled")
-                    .flatMap(Yaml::textAt)
-                    .filter(Containers::isOn)
-                    .isPresent();
-            if (!together) {
-                findings.counting(qdrant.pods())
-                        .unless(qdrant.pods()
-                                .config()
-                                .doubt()
-                                .filter(doubt ->
-                                        qdrant.setting("cluster", "enabled").isEmpty()))
-                        .at(
-                                qdrant.setting("cluster", "enabled")
-                                        .orElse(qdrant.pods().object()),
-                                qdrant.id(),
-                                qdrant.pods().replicas() + " peers run without cluster.enabled: true");
-            } else if (!joins(qdrant)) {
-                findings.counting(qdrant.pods())
-                        .unless(qdrant.pods().config().doubt())
-                        .at(
-                                qdrant.pods().object(),
-                                qdrant.id(),
-                                "none of the " + qdrant.pods().replicas()
-                                        + " peers joins another one with --bootstrap");
-            }
-        }
-    }
+    private static final Pattern BOOTSTRAP = Pattern.compile("--bootstrap|QDRANT_BOOTSTRAP");
 
-    private static boolean joins(QdrantPeers qdrant) {
-        return Stream.concat(
-                        Stream.of(qdrant.pods().pod().scalarText()),
-                        qdrant.texts().stream().flatMap(text -> text.textAt().stream()))
-                .anyMatch(text -> text.contains("--bootstrap") || text.contains("QDRANT_BOOTSTRAP"));
+    private static void unclusteredQdrantReplicas(QdrantPeers qdrant, Manifests manifests, Findings findings) {
+        var pods = qdrant.pods();
+        if (pods.replicas() < 2) {
+            return;
+        }
+        var enabled = qdrant.setting("cluster", "enabled");
+        if (enabled.flatMap(Yaml::textAt).filter(Containers::isOn).isEmpty()) {
+            findings.counting(pods)
+                    .unless(pods.config().doubt().filter(doubt -> enabled.isEmpty()))
+                    .at(
+                            enabled.orElse(pods.object()),
+                            pods.id(),
+                            pods.replicas() + " peers run without cluster.enabled: true");
+        } else if (!BOOTSTRAP.matcher(pods.pod().scalarText()).find()
+                && !pods.config().contains(BOOTSTRAP)) {
+            findings.counting(pods)
+                    .unless(pods.config().doubt())
+                    .at(
+                            pods.object(),
+                            pods.id(),
+                            "none of the " + pods.replicas() + " peers joins another one with --bootstrap");
+        }
     }
 
     /** Replicated Qdrant collections with write_consistency_factor 1. */

@@ -78,17 +78,11 @@ public final class RecoveryRules {
             Pattern.compile("(^|/)(cloudnative-pg/cloudnative-pg|dragonflydb/operator)([:@]|$)");
 
     private static void singleOperator(PodController pods, Manifests manifests, Findings findings) {
-        pods.containers().stream()
-                .flatMap(container -> container.textAt("image").stream())
-                .filter(image -> pods.kind().equals("Deployment")
-                        && OPERATOR.matcher(image).find())
-                .filter(image -> pods.replicas() < 2)
-                .findFirst()
-                .ifPresent(image -> findings.counting(pods)
-                        .at(
-                                pods.object().atOrSelf("spec", "replicas"),
-                                pods.id(),
-                                "one pod performs all failovers"));
+        var images = pods.containers().stream().flatMap(container -> container.textAt("image").stream());
+        if (pods.kind().equals("Deployment") && pods.replicas() < 2 && images.anyMatch(OPERATOR.asPredicate())) {
+            findings.counting(pods)
+                    .at(pods.object().atOrSelf("spec", "replicas"), pods.id(), "one pod performs all failovers");
+        }
     }
 
     /** An image version with a known failover bug. */
@@ -119,21 +113,16 @@ public final class RecoveryRules {
                     .at("image")
                     .ifPresent(image -> BUGS.stream()
                             .filter(bug -> bug.isIn(image.textAt().orElse("")))
-                            .forEach(bug ->
-                                    findings.at(image, pods.id(), bug.what() + "; fixed in " + bug.fixed())));
+                            .forEach(bug -> findings.at(image, pods.id(), bug.what() + "; fixed in " + bug.fixed())));
         }
     }
 
     /** A bug in the releases from {@code since} up to, but excluding, {@code fixed}. */
     private record Bug(String image, String since, String fixed, String what) {
         private boolean isIn(String reference) {
-            var match = Pattern.compile("(?:^|/)" + Pattern.quote(image) + ":v?(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})")
+            var match = Pattern.compile("(?:^|/)" + Pattern.quote(image) + ":v?(\\d{1,4}\\.\\d{1,4}\\.\\d{1,4})")
                     .matcher(reference);
-            if (!match.find()) {
-                return false;
-            }
-            var release = number(match.group(1) + "." + match.group(2) + "." + match.group(3));
-            return release >= number(since) && release < number(fixed);
+            return match.find() && number(match.group(1)) >= number(since) && number(match.group(1)) < number(fixed);
         }
 
         private static long number(String release) {

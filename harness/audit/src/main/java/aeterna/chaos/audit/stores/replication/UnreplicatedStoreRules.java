@@ -30,7 +30,7 @@ public final class UnreplicatedStoreRules {
             "Configure replication and route the Service to the primary only, as Sentinel and the Dragonfly operator do.",
             "https://www.dragonflydb.io/docs/managing-dragonfly/high-availability",
             "CachePrimaryLossScenario",
-            UnreplicatedStoreRules::unreplicatedCaches);
+            Rule.forEach(Manifests::podControllers, UnreplicatedStoreRules::unreplicatedCaches));
 
     /** Several database or broker pods behind one Service without replication. */
     public static final Rule UNREPLICATED_DATABASES = new Rule(
@@ -39,7 +39,7 @@ public final class UnreplicatedStoreRules {
             "Each connection sees the data of one instance only, so acknowledged writes appear and disappear at random.",
             "Run one replica, or set up the store's own replication, for example with its operator.",
             "https://kubernetes.io/docs/tasks/run-application/run-replicated-stateful-application/",
-            UnreplicatedStoreRules::unreplicatedDatabases);
+            WorkloadCheck.of(UnreplicatedStoreRules::unreplicatedDatabases));
 
     /**
      * A store that runs standalone by default.
@@ -77,29 +77,23 @@ public final class UnreplicatedStoreRules {
             new Standalone(DataStore.NATS, "cluster|routes|leaf|gateway", "nats"),
             new Standalone(DataStore.ETCD, "initial[-_]cluster|discovery", "etcd"));
 
-    private static void unreplicatedCaches(Manifests manifests, Findings findings) {
-        manifests
-                .podControllers()
-                .forEach(pods -> look(CACHE, "caches", pods, manifests, findings.unless(script(pods, CACHE.store()))));
+    private static void unreplicatedCaches(PodController pods, Manifests manifests, Findings findings) {
+        look(CACHE, "caches", pods, manifests, findings.unless(script(pods, CACHE.store())));
     }
 
-    private static void unreplicatedDatabases(Manifests manifests, Findings findings) {
-        WorkloadCheck.written(manifests)
-                // Pods with one claim have the same files, which is another problem.
-                .filter(pods -> pods.replicas() > 1
-                        && pods.pod().listAt("volumes").stream()
-                                .noneMatch(volume -> volume.has("persistentVolumeClaim")))
-                .forEach(pods -> DataStore.in(pods.object())
-                        .flatMap(store -> DATABASES.stream()
-                                .filter(known -> known.store() == store)
-                                .findFirst())
-                        .ifPresent(known -> look(
-                                known,
-                                known.store().label() + " servers",
-                                pods,
-                                manifests,
-                                findings.unless(
-                                        script(pods, known.store()).or(() -> initContainer(pods, known.store()))))));
+    private static void unreplicatedDatabases(PodController pods, Manifests manifests, Findings findings) {
+        // Pods with one claim have the same files, which is another problem.
+        if (pods.replicas() < 2
+                || pods.pod().listAt("volumes").stream().anyMatch(volume -> volume.has("persistentVolumeClaim"))) {
+            return;
+        }
+        var store = DataStore.in(pods.object());
+        for (var known : DATABASES) {
+            if (store.equals(Optional.of(known.store()))) {
+                var doubt = script(pods, known.store()).or(() -> initContainer(pods, known.store()));
+                look(known, known.store().label() + " servers", pods, manifests, findings.unless(doubt));
+            }
+        }
     }
 
     private static void look(

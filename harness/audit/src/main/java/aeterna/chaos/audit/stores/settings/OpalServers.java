@@ -21,16 +21,16 @@ public record OpalServers(PodController pods) {
 
     public static List<OpalServers> of(Manifests manifests) {
         return manifests.podControllers().stream()
+                .filter(pods -> pods.containers().stream().anyMatch(OpalServers::isServer))
                 .map(OpalServers::new)
-                .filter(servers -> servers.pods.containers().stream()
-                        .anyMatch(container -> container
-                                        .textAt("image")
-                                        .filter(image -> image.contains("opal-server"))
-                                        .isPresent()
-                                || SETTINGS.stream()
-                                        .anyMatch(name ->
-                                                variable(container, name).isPresent())))
                 .toList();
+    }
+
+    private static boolean isServer(Yaml container) {
+        return container.textAt("image").orElse("").contains("opal-server")
+                || container.listAt("env").stream()
+                        .anyMatch(variable ->
+                                SETTINGS.contains(variable.textAt("name").orElse("")));
     }
 
     public String id() {
@@ -57,12 +57,7 @@ public record OpalServers(PodController pods) {
 
     private Optional<Yaml> variable(String name) {
         return pods.containers().stream()
-                .flatMap(container -> variable(container, name).stream())
-                .findFirst();
-    }
-
-    private static Optional<Yaml> variable(Yaml container, String name) {
-        return container.listAt("env").stream()
+                .flatMap(container -> container.listAt("env").stream())
                 .filter(variable -> variable.is(name, "name"))
                 .findFirst();
     }

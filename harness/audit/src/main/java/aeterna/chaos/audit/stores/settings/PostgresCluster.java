@@ -76,6 +76,11 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
         return spec.numberAt(path).orElse(otherwise);
     }
 
+    /** The volume that holds the WAL. */
+    public Optional<Yaml> walVolume() {
+        return spec.at("walStorage").or(() -> spec.at("storage"));
+    }
+
     /** An entry of {@code postgresql.parameters}. */
     public Optional<String> parameter(String name) {
         return spec.textAt("postgresql", "parameters", name);
@@ -102,17 +107,9 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
 
     private record Users(NamespaceIndex<Yaml> index) {
         static Users of(Manifests manifests) {
-            var index = new NamespaceIndex<Yaml>();
-            Stream.of(OperatorKind.CNPG_POOLER, OperatorKind.CNPG_SCHEDULED_BACKUP)
-                    .forEach(kind -> manifests
-                            .ofKind(kind)
-                            .forEach(user -> index.add(
-                                    kind.kind() + "/"
-                                            + user.textAt("spec", "cluster", "name")
-                                                    .orElse(""),
-                                    user,
-                                    user)));
-            return new Users(index);
+            var users = Stream.of(OperatorKind.CNPG_POOLER, OperatorKind.CNPG_SCHEDULED_BACKUP)
+                    .flatMap(kind -> manifests.ofKind(kind).stream());
+            return new Users(NamespaceIndex.of(users, user -> KubeObjects.kind(user) + "/" + clusterName(user)));
         }
     }
 
@@ -137,8 +134,11 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
     /** The cluster that a Pooler or a backup refers to. */
     public static Optional<Yaml> usedBy(Yaml user, Manifests manifests) {
         return manifests.named(
-                Manifests.type(OperatorKind.CNPG_CLUSTER),
-                user.textAt("spec", "cluster", "name").orElse(""),
-                KubeObjects.namespace(user));
+                Manifests.type(OperatorKind.CNPG_CLUSTER), clusterName(user), KubeObjects.namespace(user));
+    }
+
+    /** The name by which a Pooler or a backup refers to its cluster. */
+    public static String clusterName(Yaml user) {
+        return user.textAt("spec", "cluster", "name").orElse("");
     }
 }

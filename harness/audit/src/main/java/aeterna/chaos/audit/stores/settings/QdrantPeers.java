@@ -13,10 +13,9 @@ import java.util.stream.Stream;
  * Pods that run Qdrant.
  *
  * @param pods their workload
- * @param texts the files that they read
- * @param values Helm values from which a chart generates such a file
+ * @param values Helm values from which a chart generates their configuration file
  */
-public record QdrantPeers(PodController pods, List<Yaml> texts, List<Yaml> values) {
+public record QdrantPeers(PodController pods, List<Yaml> values) {
     public static final String DEPLOYMENT = "https://qdrant.tech/documentation/guides/distributed_deployment/";
 
     private static final String PREFIX = "QDRANT__";
@@ -28,7 +27,7 @@ public record QdrantPeers(PodController pods, List<Yaml> texts, List<Yaml> value
         return manifests.podControllers().stream()
                 .filter(pods ->
                         pods.isLongRunning() && pods.containers().stream().anyMatch(QdrantPeers::isQdrant))
-                .map(pods -> new QdrantPeers(pods, pods.config().texts(), values))
+                .map(pods -> new QdrantPeers(pods, values))
                 .toList();
     }
 
@@ -52,7 +51,8 @@ public record QdrantPeers(PodController pods, List<Yaml> texts, List<Yaml> value
                 .findFirst()
                 .or(() -> Stream.concat(
                                 values.stream(),
-                                texts.stream().flatMap(text -> ConfigTexts.documents(text, path[0] + ":").stream()))
+                                pods.config().texts().stream()
+                                        .flatMap(text -> ConfigTexts.documents(text, path[0] + ":").stream()))
                         .flatMap(document -> document.at(path).stream())
                         .findFirst());
     }
