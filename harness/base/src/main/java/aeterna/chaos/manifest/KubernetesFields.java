@@ -52,11 +52,8 @@ public final class KubernetesFields {
 
     /** The kind of an object, or a definition, by its name; empty when there is none. */
     private Optional<Yaml> schema(String name) {
-        return Optional.ofNullable(read.computeIfAbsent(
-                name,
-                any -> written.containsKey(name)
-                        ? Yaml.parse(name, written.get(name).replaceFirst(",$", ""))
-                        : null));
+        return Optional.ofNullable(written.get(name))
+                .map(text -> read.computeIfAbsent(name, any -> Yaml.parse(name, text.replaceFirst(",$", ""))));
     }
 
     /** The schema of an object. Of a custom resource, only the metadata is known. */
@@ -120,14 +117,9 @@ public final class KubernetesFields {
                         path + " is not a Kubernetes field",
                         "Fix the manifest. A field inside a list cannot be dropped automatically.");
             }
-            kept = kept.patched(removal(path));
+            kept = kept.patched(Yaml.parse(path, "null").under(path.split("\\.", -1)));
         }
         return kept;
-    }
-
-    private static Yaml removal(String path) {
-        var keys = path.split("\\.", -1);
-        return Yaml.parse(path, "{" + String.join(": {", keys) + ": null" + "}".repeat(keys.length));
     }
 
     private void collect(Yaml value, Yaml schema, String path, Map<String, Yaml> unknown) {

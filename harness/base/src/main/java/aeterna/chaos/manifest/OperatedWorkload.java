@@ -66,6 +66,10 @@ final class OperatedWorkload {
         return this;
     }
 
+    OperatedWorkload label(String key, String value) {
+        return labels(Map.of(key, value));
+    }
+
     /** Labels whose values the operator sets at run time. */
     OperatedWorkload labelsSetLater(String... keys) {
         annotations.put(OperatorResources.LABELS_SET_LATER, String.join(", ", keys));

@@ -23,9 +23,7 @@ public final class OperatorResources {
     public static final String LABELS_SET_LATER = "aeterna.chaos/labels-set-later";
 
     private static final String NAME = "app.kubernetes.io/name";
-    private static final String INSTANCE = "app.kubernetes.io/instance";
     private static final String COMPONENT = "app.kubernetes.io/component";
-    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
     private static final String STATEFUL_SET = "StatefulSet";
     private static final String CNPG_CLUSTER = "cnpg.io/cluster";
     private static final String STRIMZI_CLUSTER = "strimzi.io/cluster";
@@ -55,6 +53,11 @@ public final class OperatorResources {
         };
     }
 
+    private static Map<String, String> recommendedLabels(String application, String instance, String operator) {
+        return Map.of(
+                NAME, application, "app.kubernetes.io/instance", instance, "app.kubernetes.io/managed-by", operator);
+    }
+
     /** CloudNativePG creates one PDB for the primary and one for the standbys. Together they allow one eviction. */
     private static List<Yaml> postgres(Yaml object) {
         var name = KubeObjects.displayName(object);
@@ -64,7 +67,8 @@ public final class OperatorResources {
                 .spec("replicas", spec.at("instances"))
                 .labels(spec.textsAt("inheritedMetadata", "labels"))
                 .labels(instances)
-                .labels(Map.of(NAME, "postgresql", INSTANCE, name, COMPONENT, "database", MANAGED_BY, "cloudnative-pg"))
+                .labels(recommendedLabels("postgresql", name, "cloudnative-pg"))
+                .label(COMPONENT, "database")
                 .labelsSetLater("cnpg.io/instanceRole", "cnpg.io/instanceName", "role")
                 .voters(waitsForStandbys(spec), "synchronous replication", name)
                 .pod("topologySpreadConstraints", spec.at("topologySpreadConstraints"))
@@ -102,13 +106,9 @@ public final class OperatorResources {
                 .spec("replicas", spec.at("instances"))
                 .spec("strategy", spec.at("deploymentStrategy"))
                 .labels(spec.textsAt("template", "metadata", "labels"))
-                .labels(Map.of(
-                        CNPG_CLUSTER,
-                        spec.textAt("cluster", "name").orElse(""),
-                        "cnpg.io/podRole",
-                        "pooler",
-                        "cnpg.io/poolerName",
-                        name))
+                .label(CNPG_CLUSTER, spec.textAt("cluster", "name").orElse(""))
+                .label("cnpg.io/podRole", "pooler")
+                .label("cnpg.io/poolerName", name)
                 .pod("containers", "[]");
         spec.at("template", "spec")
                 .filter(Yaml::isMapping)
@@ -141,17 +141,9 @@ public final class OperatorResources {
                                         .get(0))
                                 .or(() -> spec.at("replicas")))
                 .labels(spec.textsAt("podMetadata", "labels"))
-                .labels(Map.of(
-                        NAME,
-                        application,
-                        INSTANCE,
-                        name,
-                        MANAGED_BY,
-                        "prometheus-operator",
-                        application,
-                        name,
-                        "operator.prometheus.io/name",
-                        name))
+                .labels(recommendedLabels(application, name, "prometheus-operator"))
+                .label(application, name)
+                .label("operator.prometheus.io/name", name)
                 .labelsSetLater("operator.prometheus.io/shard")
                 .placedBy(object.at("spec"))
                 .container(application, Map.of(spec.textAt("portName").orElse("web"), port))
@@ -174,9 +166,8 @@ public final class OperatorResources {
         var cluster = object.textAt("metadata", "labels", STRIMZI_CLUSTER).orElse("kafka");
         var roles = object.textListAt("spec", "roles");
         return strimzi(object, object.get("spec"), cluster, KubeObjects.displayName(object), "kafka")
-                .labels(Map.of(
-                        "strimzi.io/controller-role", String.valueOf(roles.contains("controller")),
-                        "strimzi.io/broker-role", String.valueOf(roles.contains("broker"))))
+                .label("strimzi.io/controller-role", String.valueOf(roles.contains("controller")))
+                .label("strimzi.io/broker-role", String.valueOf(roles.contains("broker")))
                 .voters(roles.contains("controller"), "the Kafka controller quorum", cluster)
                 .objects();
     }
@@ -188,19 +179,10 @@ public final class OperatorResources {
                 .spec("replicas", spec.at("replicas"))
                 .labels(spec.textsAt("template", "pod", "metadata", "labels"))
                 .labels(own)
-                .labels(Map.of(
-                        NAME,
-                        application,
-                        INSTANCE,
-                        cluster,
-                        MANAGED_BY,
-                        "strimzi-cluster-operator",
-                        "strimzi.io/kind",
-                        "Kafka",
-                        "strimzi.io/name",
-                        cluster + "-" + application,
-                        "strimzi.io/component-type",
-                        application))
+                .labels(recommendedLabels(application, cluster, "strimzi-cluster-operator"))
+                .label("strimzi.io/kind", "Kafka")
+                .label("strimzi.io/name", cluster + "-" + application)
+                .label("strimzi.io/component-type", application)
                 .labelsSetLater("strimzi.io/pod-name")
                 .placedBy(spec.at("template", "pod"))
                 .container(application, Map.of())

@@ -125,7 +125,7 @@ public final class GitOps {
                 .toList();
         var owners = objects.stream().filter(GitOps::deploys).toList();
         if (!plain.isEmpty()) {
-            parts.add(new GitOpsPart(place, namespace, plain, Optional.empty(), awaited && owners.isEmpty()));
+            parts.add(new GitOpsPart(place, namespace, plain, Optional.empty(), awaited && owners.isEmpty(), false));
         }
         var waves = ArgoHooks.stages(owners);
         for (var wave : waves) {
@@ -161,7 +161,8 @@ public final class GitOps {
                         target.or(() -> owner.textAt("metadata", "namespace")).or(() -> inherited),
                         List.of(),
                         Optional.of(flux.chart(owner)),
-                        awaited));
+                        awaited,
+                        false));
             case KUSTOMIZATION -> {
                 var path = checkout.resolve(owner, owner.textAt("spec", "path").orElse("."));
                 if (wanted.test(path)) {

@@ -27,10 +27,6 @@ public record GitOpsPart(
         Optional<NamedChart> chart,
         boolean awaited,
         boolean last) {
-    GitOpsPart(
-            Yaml place, Optional<String> namespace, List<Yaml> objects, Optional<NamedChart> chart, boolean awaited) {
-        this(place, namespace, objects, chart, awaited, false);
-    }
 
     GitOpsPart asLast() {
         return new GitOpsPart(place, namespace, objects, chart, true, true);
