@@ -2,7 +2,6 @@ package aeterna.chaos.stackfile;
 
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.fault.spec.FaultSpec;
-import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.stackfile.DeployStep.ApplyStep;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
@@ -36,9 +35,6 @@ public record ChangeSpec(
     }
 
     public boolean isChart() {
-        return manifests
-                .flatMap(ApplyStep::source)
-                .filter(source -> source.kind() == SourceFormat.HELM)
-                .isPresent();
+        return manifests.filter(ApplyStep::isChart).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.Optional;
 public sealed interface DeployStep {
     /** The position of its path, URL or command in the stack file. */
     Yaml place();
+
+    Optional<Duration> timeout();
 
     /**
      * Manifests to apply.
@@ -42,6 +45,10 @@ public sealed interface DeployStep {
                     false,
                     Optional.empty(),
                     Optional.empty());
+        }
+
+        public boolean isChart() {
+            return source.filter(found -> found.kind() == SourceFormat.HELM).isPresent();
         }
     }
 

@@ -37,7 +37,7 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
                 .ifPresent(source -> Stream.of(source.definitions(), source.resources(), source.objects())
                         .flatMap(List::stream)
                         .forEach(object -> objects.put(source.id(object), ExpiringJobs.kept(object))));
-        return new RenderedChange(experiment, change, objects, Optional.empty());
+        return new RenderedChange(experiment, change, objects, Optional.empty(), ManifestPatches.NONE);
     }
 
     private RenderedChange upgrade(String experiment, ChangeSpec change) {
@@ -46,7 +46,7 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
         var objects = new LinkedHashMap<ObjectId, Yaml>();
         var next = release.with(render(step, release)).changed(release.changes());
         next.objects().forEach(object -> objects.put(next.id(object), object));
-        return new RenderedChange(experiment, change, objects, Optional.of(release));
+        return new RenderedChange(experiment, change, objects, Optional.of(release), ManifestPatches.NONE);
     }
 
     private RenderedSource release(ApplyStep step) {
@@ -74,12 +74,9 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
 
     private List<Yaml> render(ApplyStep step, RenderedSource release) {
         var chart = step.source().orElseThrow();
-        var apis = release.step().source().orElseThrow().apiVersions();
-        var earlier = deployed.subList(0, deployed.indexOf(release)).stream()
-                .flatMap(source -> source.objects().stream())
-                .toList();
+        var apis = release.chart().apiVersions();
         return new ManifestSource(
                         chart.kind(), chart.path(), chart.values(), chart.set(), chart.remote(), apis, chart.place())
-                .upgraded(programs, release.release(), release.releaseNamespace(), earlier);
+                .upgraded(programs, release.release(), release.releaseNamespace(), release.earlierAmong(deployed));
     }
 }

@@ -6,7 +6,6 @@ import aeterna.chaos.stackfile.ManifestSource;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,13 +21,13 @@ final class ChartChecksum {
     /** @param rendered stands for a remote chart, whose version may not be fixed */
     static String of(ManifestSource chart, List<Yaml> rendered) {
         var digest = DigestUtils.getSha256Digest();
-        add(digest, chart.set().toString());
+        DigestUtils.updateDigest(digest, chart.set().toString());
         try {
             for (var file : chart.values()) {
                 DigestUtils.updateDigest(digest, file);
             }
             if (chart.remote().isPresent()) {
-                rendered.forEach(object -> add(digest, object.document()));
+                rendered.forEach(object -> DigestUtils.updateDigest(digest, object.document()));
             } else {
                 for (var entry : new ChartDirectory(chart.path()).entries()) {
                     addFiles(digest, chart.path(), entry);
@@ -48,14 +47,10 @@ final class ChartChecksum {
             for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
                 var name = chart.relativize(file).toString();
                 if (!name.startsWith(".git")) {
-                    add(digest, name);
+                    DigestUtils.updateDigest(digest, name);
                     DigestUtils.updateDigest(digest, file);
                 }
             }
         }
-    }
-
-    private static void add(MessageDigest digest, String text) {
-        digest.update(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -10,7 +10,6 @@ import aeterna.chaos.process.Invocation;
 import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StepWait;
-import aeterna.chaos.stackfile.ManifestSource;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
@@ -54,13 +53,13 @@ record ChartInstaller(
         var again = deployed.isPresent() && inventory.isDone(mark(source, "ready"));
         if (again) {
             // An upgrade would run hooks and generate new passwords.
-            run(() -> release.rollBack(deployed.orElseThrow().number(), false));
+            run(() -> release.rollBack(deployed.orElseThrow().number(), false), List.of());
         } else {
             if (latest.isPresent() && (deployed.isEmpty() || isEmptied())) {
-                run(release::uninstall);
+                run(release::uninstall, List.of());
             }
             inventory.done(mark(source, "began"));
-            install(release, source.step().source().orElseThrow());
+            install(release);
         }
         var installed = source.with(release.objects(source.place()));
         if (source.ordered()) {
@@ -78,7 +77,7 @@ record ChartInstaller(
                 && objects.stream().noneMatch(object -> source.id(object).exists(cluster()));
     }
 
-    private void install(HelmRelease release, ManifestSource chart) {
+    private void install(HelmRelease release) {
         // Helm 3 keeps a CRD that exists, but a warm testbed must give the same result as a new one.
 
         source.definitions().stream()
@@ -86,7 +85,8 @@ record ChartInstaller(
                 .forEach(object -> cluster().apply(object.document()));
         // Helm 4 rejects a post-renderer without output.
         var installed = new HelmChart(
-                chart.arguments(), postRenderer.filter(any -> !source.objects().equals(source.definitions())));
+                source.chart().arguments(),
+                postRenderer.filter(any -> !source.objects().equals(source.definitions())));
         try {
             run(() -> release.install(installed), tasks(source, true));
         } catch (Problem failed) {
@@ -127,10 +127,6 @@ record ChartInstaller(
     private static Optional<String> pending(List<RunningTask> tasks) {
         return tasks.stream().flatMap(task -> task.pending().stream()).toList().stream()
                 .findFirst();
-    }
-
-    private void run(Runnable helm) {
-        run(helm, List.of());
     }
 
     /** Watches the hooks while Helm runs. Helm does not show the log of one that fails, and may delete it. */

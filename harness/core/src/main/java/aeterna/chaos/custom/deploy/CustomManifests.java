@@ -40,13 +40,13 @@ public record CustomManifests(
         substitutes = Map.copyOf(substitutes);
     }
 
-    CustomManifests(List<Yaml> objects, List<RenderedStep> steps, Map<String, String> substitutes) {
-        this(objects, steps, substitutes, List.of());
+    static CustomManifests ofSteps(List<RenderedStep> steps) {
+        return new CustomManifests(RenderedSource.objectsOf(RenderedSource.among(steps)), steps, Map.of(), List.of());
     }
 
     /** Objects without deployment steps. */
     public CustomManifests(List<Yaml> objects) {
-        this(objects, List.of(), Map.of());
+        this(objects, List.of(), Map.of(), List.of());
     }
 
     /** A copy whose steps run other images, by the reference in the manifests. */
@@ -62,20 +62,14 @@ public record CustomManifests(
     public CustomManifests patched(ManifestPatches fix) {
         var fixed = fix.appliedTo(steps);
         var sources = RenderedSource.among(fixed);
-        return new CustomManifests(
-                sources.stream().flatMap(source -> source.objects().stream()).toList(),
-                fixed,
-                substitutes,
-                changes.stream().map(change -> change.keeping(fix, sources)).toList());
+        var kept = changes.stream().map(change -> change.keeping(fix, sources)).toList();
+        return new CustomManifests(RenderedSource.objectsOf(sources), fixed, substitutes, kept);
     }
 
     /** Everything that may run during the experiments, and so needs its images. */
     CustomManifests includingChanges() {
-        return new CustomManifests(
-                Stream.concat(objects.stream(), changes.stream().flatMap(RenderedChange::imageUsers))
-                        .toList(),
-                steps,
-                substitutes);
+        var all = Stream.concat(objects.stream(), changes.stream().flatMap(RenderedChange::imageUsers));
+        return new CustomManifests(all.toList(), steps, substitutes, List.of());
     }
 
     /**
@@ -162,12 +156,12 @@ public record CustomManifests(
 
     /** The names of the Deployments and StatefulSets in the stack's namespace. */
     public List<String> controllers() {
-        return workloads().named(Set.of("Deployment", "StatefulSet"));
+        return workloads().names("Deployment", "StatefulSet");
     }
 
     /** The names of the Deployments in the stack's namespace. */
     public List<String> deployments() {
-        return workloads().named(Set.of("Deployment"));
+        return workloads().names("Deployment");
     }
 
     /** Whether the sources are installed in order, as opposed to all at once. */
@@ -184,9 +178,9 @@ public record CustomManifests(
                         .toList());
     }
 
-    private List<String> named(Set<String> kinds) {
+    List<String> names(String... kinds) {
         return objects.stream()
-                .filter(object -> kinds.contains(KubeObjects.kind(object)))
+                .filter(object -> List.of(kinds).contains(KubeObjects.kind(object)))
                 .flatMap(object -> object.textAt("metadata", "name").stream())
                 .sorted()
                 .toList();
@@ -209,10 +203,6 @@ public record CustomManifests(
         return objects.stream()
                 .filter(object -> KubeObjects.kind(object).equals(kind))
                 .toList();
-    }
-
-    List<String> names(String kind) {
-        return named(Set.of(kind));
     }
 
     /** Whether there is a custom resource, whose operator may create more Services. */
@@ -284,6 +274,6 @@ public record CustomManifests(
 
     /** The names of all Services. */
     public List<String> services() {
-        return named(Set.of("Service"));
+        return names("Service");
     }
 }

@@ -36,9 +36,7 @@ final class FieldPath {
         var named = NAMED.matcher(which);
         return named.matches()
                 ? items.stream()
-                        .filter(item -> item.textAt(named.group("key"))
-                                .filter(named.group("value")::equals)
-                                .isPresent())
+                        .filter(item -> item.is(named.group("value"), named.group("key")))
                         .findFirst()
                 : Optional.empty();
     }

@@ -94,7 +94,8 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
                 .toList()));
         var byReference = new TreeMap<String, Image>();
         local.forEach(reference -> byReference.put(reference, new Image(reference, Image.Flavour.REAL, reference)));
-        recipes.forEach((reference, recipe) -> byReference.put(reference, built(recipe, progress)));
+        recipes.forEach((reference, recipe) -> byReference.put(
+                reference, images.ensure(List.of(recipe), progress).get(recipe)));
         named.forEach((written, reference) -> {
             resolver.obtain(reference, false, progress);
             byReference.put(written, new Image(written, Image.Flavour.REAL, reference));
@@ -111,9 +112,5 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
                                         .isEmpty()));
         recipe.ifPresent(name -> progress.report("images: the locally built image " + name + " replaces " + reference));
         return recipe;
-    }
-
-    private Image built(String recipe, Progress progress) {
-        return images.ensure(List.of(recipe), progress).get(recipe);
     }
 }

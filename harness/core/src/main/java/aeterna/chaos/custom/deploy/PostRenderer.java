@@ -65,18 +65,11 @@ public final class PostRenderer {
 
     /** The program for a chart that may have a fix, and whose release is in that namespace. */
     static Invocation invocation(Map<String, String> substitutes, ManifestPatches fix, String namespace) {
-        var program = invocation(substitutes);
-        return fix.patches().isEmpty()
-                ? program
-                : program.with(PATCHES, JsonText.write(fix)).with(NAMESPACE, namespace);
-    }
-
-    /** The JVM's own logging is off, because it would go to the standard output. */
-    static Invocation invocation(Map<String, String> substitutes) {
         var classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(entry -> new File(entry).getAbsolutePath())
                 .collect(Collectors.joining(File.pathSeparator));
-        return Invocation.of(
+        // The JVM's own logging is off, because it would go to the standard output.
+        var program = Invocation.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
@@ -87,5 +80,8 @@ public final class PostRenderer {
                 .with("CLASSPATH", classPath)
                 .with("JAVA_TOOL_OPTIONS", "")
                 .with("JDK_JAVA_OPTIONS", "");
+        return fix.patches().isEmpty()
+                ? program
+                : program.with(PATCHES, JsonText.write(fix)).with(NAMESPACE, namespace);
     }
 }

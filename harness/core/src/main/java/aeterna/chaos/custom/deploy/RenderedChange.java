@@ -28,9 +28,6 @@ public record RenderedChange(
         Map<ObjectId, Yaml> objects,
         Optional<RenderedSource> release,
         ManifestPatches fix) {
-    RenderedChange(String experiment, ChangeSpec spec, Map<ObjectId, Yaml> objects, Optional<RenderedSource> release) {
-        this(experiment, spec, objects, release, ManifestPatches.NONE);
-    }
 
     /** The same change of a stack with a fix. Without the patches, it would revert the fix. */
     RenderedChange keeping(ManifestPatches patches, List<RenderedSource> deployed) {
@@ -84,7 +81,7 @@ public record RenderedChange(
         var source = release.orElseThrow();
         return HelmUpgrade.of(
                 deployed,
-                new HelmChart(chart.arguments(), PostRenderer.invocation(substitutes, source)),
+                new HelmChart(chart.arguments(), Optional.of(PostRenderer.invocation(substitutes, source))),
                 source.patches().appliedTo(List.copyOf(objects.values()), source.releaseNamespace()),
                 chart.place());
     }

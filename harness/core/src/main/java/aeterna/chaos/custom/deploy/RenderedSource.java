@@ -8,11 +8,11 @@ import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.RemoteManifests;
-import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeployStep.ApplyStep;
+import aeterna.chaos.stackfile.ManifestSource;
 import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
@@ -62,17 +62,15 @@ public record RenderedSource(
             Programs programs,
             RemoteManifests remote,
             List<RenderedSource> earlier) {
-        var deployed =
-                earlier.stream().flatMap(source -> source.objects().stream()).toList();
         var objects = step
                 .source()
                 .map(source -> source.objects(
-                        programs, step.release().orElse(stack), step.namespace().orElse(namespace), deployed))
+                        programs, step.release().orElse(stack), step.namespace().orElse(namespace), objectsOf(earlier)))
                 .or(() -> step.part().map(GitOpsPart::objects))
                 .orElseGet(() -> downloaded(step.place(), remote))
                 .stream()
                 .filter(HelmHooks::isInstalled)
-                .filter(object -> isChart(step) || ArgoHooks.isSynced(object))
+                .filter(object -> step.isChart() || ArgoHooks.isSynced(object))
                 .map(RenderedSource::identified)
                 .map(object -> step.namespace()
                         .map(other -> KubeObjects.inNamespace(object, other))
@@ -135,6 +133,15 @@ public record RenderedSource(
                 .filter(RenderedSource.class::isInstance)
                 .map(RenderedSource.class::cast)
                 .toList();
+    }
+
+    static List<Yaml> objectsOf(List<RenderedSource> sources) {
+        return sources.stream().flatMap(source -> source.objects.stream()).toList();
+    }
+
+    /** The objects of those sources that are deployed before this one. */
+    List<Yaml> earlierAmong(List<RenderedSource> sources) {
+        return objectsOf(sources.subList(0, sources.indexOf(this)));
     }
 
     private static List<Yaml> downloaded(Yaml url, RemoteManifests remote) {
@@ -204,13 +211,11 @@ public record RenderedSource(
     }
 
     boolean isChart() {
-        return isChart(step);
+        return step.isChart();
     }
 
-    private static boolean isChart(ApplyStep step) {
-        return step.source()
-                .filter(source -> source.kind() == SourceFormat.HELM)
-                .isPresent();
+    ManifestSource chart() {
+        return step.source().orElseThrow();
     }
 
     /** Namespaces and CRDs, which are applied first even if they are hooks. */
@@ -251,22 +256,12 @@ public record RenderedSource(
                 .toList();
     }
 
-    @Override
-    public Yaml place() {
-        return step.place();
-    }
-
-    @Override
-    public Optional<Duration> timeout() {
-        return step.timeout();
-    }
-
     /** Any object may affect a Job or a hook. A chart's upgrade may differ from its installation. */
     @Override
     public Optional<String> fingerprint() {
         if (isChart()) {
             return Optional.of(releaseNamespace() + "/" + release + String.join(",", changes.omitted())
-                    + ChartChecksum.of(step.source().orElseThrow(), objects));
+                    + ChartChecksum.of(chart(), objects));
         }
         return objects.stream().anyMatch(object -> isTask(object) || HelmHooks.isHook(object))
                 ? Optional.of(DigestUtils.sha256Hex(objects.stream()

@@ -5,10 +5,10 @@ import aeterna.chaos.fault.change.TestbedShell;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeployStep.CommandStep;
-import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -18,52 +18,26 @@ import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /** The command of a {@code run} entry. It runs on this machine, with the testbed's kubeconfig. */
-public final class SetupCommand implements RenderedStep {
+public record SetupCommand(CommandStep step, Programs programs, Optional<String> fingerprint) implements RenderedStep {
     private static final int OUTPUT_LINES = 20;
 
-    private final CommandStep step;
-    private final Programs programs;
-    private final String fingerprint;
-
     /** The fingerprint is taken now, because the command may change the files that it names. */
-    SetupCommand(CommandStep step, Programs programs) {
-        this.step = step;
-        this.programs = programs;
+    static SetupCommand of(CommandStep step, Programs programs) {
         var command = step.place().text();
-        fingerprint = DigestUtils.sha256Hex(command
-                + Stream.of(command.split("[\\s'\"<>=;&|()]+"))
-                        .map(this::checksum)
-                        .collect(Collectors.joining()));
+        var files = Stream.of(command.split("[\\s'\"<>=;&|()]+"))
+                .map(word -> checksum(step.directory(), word))
+                .collect(Collectors.joining());
+        return new SetupCommand(step, programs, Optional.of(DigestUtils.sha256Hex(command + files)));
     }
 
     /** Empty if the word is not the name of a readable file. */
-    private String checksum(String word) {
+    private static String checksum(Path directory, String word) {
         try {
-            var file = step.directory().resolve(word);
-            if (!Files.isRegularFile(file)) {
-                return "";
-            }
-            try (var content = Files.newInputStream(file)) {
-                return DigestUtils.sha256Hex(content);
-            }
+            var file = directory.resolve(word);
+            return Files.isRegularFile(file) ? new DigestUtils("SHA-256").digestAsHex(file) : "";
         } catch (IOException | InvalidPathException noFile) {
             return "";
         }
-    }
-
-    @Override
-    public Yaml place() {
-        return step.place();
-    }
-
-    @Override
-    public Optional<Duration> timeout() {
-        return step.timeout();
-    }
-
-    @Override
-    public Optional<String> fingerprint() {
-        return Optional.of(fingerprint);
     }
 
     /** @param output receives each line that the command prints */

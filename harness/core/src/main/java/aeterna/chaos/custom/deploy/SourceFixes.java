@@ -6,7 +6,6 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,16 +44,10 @@ public final class SourceFixes {
                 sources.stream().flatMap(source -> edits(source, patches)).toList());
     }
 
-    private List<Yaml> before(RenderedSource source) {
-        return sources.subList(0, sources.indexOf(source)).stream()
-                .flatMap(earlier -> earlier.objects().stream())
-                .toList();
-    }
-
     private void findTemplates(RenderedSource source) {
-        var chart = source.step().source().orElseThrow();
+        var chart = source.chart();
         try {
-            chart.byFile(source.programs(), source.release(), source.releaseNamespace(), before(source))
+            chart.byFile(source.programs(), source.release(), source.releaseNamespace(), source.earlierAmong(sources))
                     .forEach((file, objects) -> objects.forEach(object ->
                             templates.put(RenderedSource.id(object, source.releaseNamespace()), chart.file(file))));
         } catch (Problem unavailable) {
@@ -63,32 +56,34 @@ public final class SourceFixes {
     }
 
     private Stream<Explanation.SourceEdit> edits(RenderedSource source, List<Explanation.ObjectPatch> patches) {
-        var own = patches.stream().filter(patch -> source.has(ManifestPatches.id(patch)));
+        var own = patches.stream()
+                .filter(patch -> source.has(ManifestPatches.id(patch)))
+                .toList();
         if (source.isChart()) {
-            return own.map(patch -> Optional.of(patch)
-                    .filter(any -> patches.size() == 1)
-                    .flatMap(new ValueSearch(source, before(source))::find)
-                    .orElseGet(() -> new Explanation.SourceEdit(
-                            templates.getOrDefault(
-                                    ManifestPatches.id(patch), source.place().place()),
-                            "")));
+            return own.stream()
+                    .map(patch -> Optional.of(patch)
+                            .filter(any -> patches.size() == 1)
+                            .flatMap(new ValueSearch(source, source.earlierAmong(sources))::find)
+                            .orElseGet(() -> new Explanation.SourceEdit(
+                                    templates.getOrDefault(
+                                            ManifestPatches.id(patch),
+                                            source.place().place()),
+                                    "")));
         }
-        return source.step().source().filter(found -> found.kind() == SourceFormat.KUSTOMIZE).stream()
-                .flatMap(found -> Stream.of("kustomization.yaml", "kustomization.yml", "Kustomization")
-                        .map(found.path()::resolve))
-                .filter(Files::exists)
-                .findFirst()
-                .filter(file -> patches.stream().anyMatch(patch -> source.has(ManifestPatches.id(patch))))
-                .map(file -> Stream.concat(
-                        own.map(patch -> kustomized(Yaml.read(file), patch)),
+        var kustomization = source.step()
+                .source()
+                .filter(found -> found.kind() == SourceFormat.KUSTOMIZE && !own.isEmpty())
+                .flatMap(found -> SourceFormat.kustomizationIn(found.path()));
+        return kustomization.stream()
+                .flatMap(file -> Stream.concat(
+                        own.stream().map(patch -> kustomized(Yaml.read(file), patch)),
                         patches.stream()
                                 .filter(ManifestPatches::creates)
                                 .map(patch -> new Explanation.SourceEdit(
                                         "a new file under 'resources' of " + file,
                                         ManifestPatches.created(patch)
                                                 .document()
-                                                .strip()))))
-                .orElseGet(Stream::empty);
+                                                .strip()))));
     }
 
     /** Kustomize applies its patches before its prefix, its suffix and its replica counts. */

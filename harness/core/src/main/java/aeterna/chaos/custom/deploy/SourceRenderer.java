@@ -42,10 +42,8 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
             // Only an ordered installation waits for workloads in other namespaces, and for Argo CD's waves.
             if (all.in(namespace).controllers().containsAll(all.controllers())
                     && ArgoHooks.stages(objects).size() == 1) {
-                return new CustomManifests(
-                        objects,
-                        List.of(new RenderedSource(only, programs, stack, namespace, objects, false)),
-                        Map.of());
+                return CustomManifests.ofSteps(
+                        List.of(new RenderedSource(only, programs, stack, namespace, objects, false)));
             }
         }
         return render(deploy.steps(), deploy.changes());
@@ -62,7 +60,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
                 } else if (entry instanceof DeployStep.GitOpsStep gitOps) {
                     add(parts(gitOps, changes), steps);
                 } else {
-                    steps.add(new SetupCommand((CommandStep) entry, programs));
+                    steps.add(SetupCommand.of((CommandStep) entry, programs));
                 }
             });
         }
@@ -78,11 +76,9 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
         if (!changes.secrets().isEmpty()) {
             steps.add(0, secrets(changes.secrets()));
         }
-        var sources = RenderedSource.among(steps);
-        rejectDuplicates(sources, errors);
+        rejectDuplicates(RenderedSource.among(steps), errors);
         errors.throwIfAny(entries.get(0).place().file(), UNDEPLOYABLE, StackFile.REFERENCE);
-        return new CustomManifests(
-                sources.stream().flatMap(source -> source.objects().stream()).toList(), steps, Map.of());
+        return CustomManifests.ofSteps(steps);
     }
 
     /** Renders the parts of one entry. */
@@ -162,8 +158,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
     }
 
     private static void requireMatches(TestChanges changes, List<RenderedSource> sources, ValidationErrors errors) {
-        var names = sources.stream()
-                .flatMap(source -> source.objects().stream())
+        var names = RenderedSource.objectsOf(sources).stream()
                 .flatMap(object -> Stream.of(KubeObjects.kind(object), KubeObjects.id(object)))
                 .distinct()
                 .toList();
@@ -184,10 +179,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
                             "Helm cannot omit " + KubeObjects.title(object) + ", which is a hook or a CRD",
                             "Turn it off in the chart's values."));
         }
-        var workloads = new CustomManifests(sources.stream()
-                        .flatMap(source -> source.inStackNamespace().stream())
-                        .toList())
-                .controllers();
+        var workloads = CustomManifests.ofSteps(List.copyOf(sources)).controllers();
         changes.leastReady().keySet().stream()
                 .filter(name -> !workloads.contains(name))
                 .forEach(name -> errors.add(

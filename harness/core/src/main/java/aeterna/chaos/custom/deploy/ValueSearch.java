@@ -31,17 +31,13 @@ import tools.jackson.databind.node.JsonNodeFactory;
 record ValueSearch(RenderedSource source, List<Yaml> earlier) {
     private static final int MOST_RENDERINGS = 30;
 
-    private ManifestSource chart() {
-        return source.step().source().orElseThrow();
-    }
-
     Optional<Explanation.SourceEdit> find(Explanation.ObjectPatch patch) {
         try {
-            var original = render(chart());
+            var original = render(source.chart());
             var before = json(original);
             var wanted = json(new ManifestPatches(List.of(patch)).appliedTo(original, source.releaseNamespace()));
             // Generated passwords differ in each rendering.
-            var random = differences("", before, json(render(chart()))).collect(Collectors.toSet());
+            var random = differences("", before, json(render(source.chart()))).collect(Collectors.toSet());
             var id = key(ManifestPatches.id(patch));
             return ValueGuess.of(before.path(id), wanted.path(id), knownValues()).stream()
                     .limit(MOST_RENDERINGS)
@@ -62,7 +58,7 @@ record ValueSearch(RenderedSource source, List<Yaml> earlier) {
 
     /** Empty if the chart rejects the value. */
     private Optional<List<Yaml>> renderWith(ValueGuess guess) {
-        var chart = chart();
+        var chart = source.chart();
         try {
             var file = Files.writeString(Files.createTempFile("aeterna-chaos-values", ".yaml"), guess.yaml());
             try {
@@ -89,13 +85,13 @@ record ValueSearch(RenderedSource source, List<Yaml> earlier) {
     private List<Yaml> defaults() {
         var shown = source.programs()
                 .capture(Invocation.of("helm", "show", "values")
-                        .and(chart().location())
+                        .and(source.chart().location())
                         .atMost(Duration.ofMinutes(1)));
-        return Yaml.parseAll(chart().file("values.yaml"), shown.out());
+        return Yaml.parseAll(source.chart().file("values.yaml"), shown.out());
     }
 
     private Stream<Yaml> ownValues() {
-        return chart().values().stream().flatMap(file -> Yaml.readAll(file).stream());
+        return source.chart().values().stream().flatMap(file -> Yaml.readAll(file).stream());
     }
 
     private Map<List<String>, Yaml> knownValues() {
@@ -118,14 +114,15 @@ record ValueSearch(RenderedSource source, List<Yaml> earlier) {
         if (source.step().part().isPresent()) {
             return source.place().place() + ", under 'values'";
         }
-        if (chart().set().stream().anyMatch(pair -> sets(pair, guess))) {
+        if (source.chart().set().stream().anyMatch(pair -> sets(pair, guess))) {
             return source.place().place() + ", under 'set'";
         }
         return lastPlace(ownValues(), guess)
-                .or(() ->
-                        chart().values().stream().reduce((first, last) -> last).map(Path::toString))
+                .or(() -> source.chart().values().stream()
+                        .reduce((first, last) -> last)
+                        .map(Path::toString))
                 .or(() -> lastPlace(defaults().stream(), guess))
-                .orElseGet(() -> chart().file("values.yaml"));
+                .orElseGet(() -> source.chart().file("values.yaml"));
     }
 
     private static Optional<String> lastPlace(Stream<Yaml> files, ValueGuess guess) {

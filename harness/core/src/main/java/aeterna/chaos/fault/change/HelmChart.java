@@ -19,10 +19,6 @@ import java.util.Optional;
 public record HelmChart(List<String> arguments, Optional<Invocation> postRenderer) {
     private static final String PLUGIN = "aeterna-chaos";
 
-    public HelmChart(List<String> arguments, Invocation postRenderer) {
-        this(arguments, Optional.of(postRenderer));
-    }
-
     /** The same chart, as Helm should read it. A local chart has an absolute path. */
     HelmChart withoutReports(Path scratch) throws IOException {
         if (!arguments.get(0).startsWith(File.separator)) {

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.SystemPrograms;
 import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,9 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the user's shell commands on this machine, with the testbed's kubeconfig. */
 public record TestbedShell(Testbed testbed, Path directory, String namespace, Duration timeout) {
@@ -77,15 +76,11 @@ public record TestbedShell(Testbed testbed, Path directory, String namespace, Du
         var context = new TreeMap<>(
                 Yaml.read(testbed.kubeconfig()).listAt("contexts").get(0).textsAt("context"));
         context.put("namespace", namespace);
-        return JsonMapper.shared()
-                .writeValueAsString(Map.of(
-                        "apiVersion",
-                        "v1",
-                        "kind",
-                        "Config",
-                        "current-context",
-                        "stack",
-                        "contexts",
-                        List.of(Map.of("name", "stack", "context", context))));
+        return """
+            apiVersion: v1
+            kind: Config
+            current-context: stack
+            contexts: [{name: stack, context: %s}]
+            """.formatted(YamlText.of(context));
     }
 }

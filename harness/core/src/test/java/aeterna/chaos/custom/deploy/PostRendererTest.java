@@ -59,7 +59,8 @@ class PostRendererTest {
 
     @Test
     void theProgramChangesOnlyImagesAndExpiry(@TempDir Path directory) throws IOException {
-        var objects = render(PostRenderer.invocation(Map.of("app:1", "built/app:2")), directory);
+        var objects = render(
+                PostRenderer.invocation(Map.of("app:1", "built/app:2"), ManifestPatches.NONE, "shop"), directory);
 
         assertThat(objects).hasSize(2);
         assertThat(objects.get(0).get("stringData").map()).containsOnlyKeys("empty", "text");

@@ -57,7 +57,7 @@ class HelmUpgradeTest {
                 .prints("helm version", "v3.19.0")
                 .when("helm rollback web", call -> record(5, "deployed"));
         release = new HelmRelease(programs, world.testbed(), "web", "shop", Duration.ofMinutes(1), true);
-        var chart = new HelmChart(List.of("/chart"), Invocation.of("/bin/render", "a:1"));
+        var chart = new HelmChart(List.of("/chart"), Optional.of(Invocation.of("/bin/render", "a:1")));
         change = new PreparedChange(world, HelmUpgrade.of(release, chart, List.of(), Yaml.parse("f", "chart")), "tag");
     }
 
