@@ -59,24 +59,17 @@ public final class CustomComponent
                     .map(Rollout::name)
                     .toList();
         }
-        clientSide = context.settings().testbed().disposable()
-                ? new NodePortClients(context, file)
-                : new PodClients(context, file);
-        connections = new ConnectionWatch(
-                context.settings().testbed(),
-                StackObjects.of(context),
-                file,
-                clientSide,
-                context.settings().clock());
+        var testbed = context.settings().testbed();
+        var clock = context.settings().clock();
+        var objects = StackObjects.of(context);
+        clientSide = testbed.disposable() ? new NodePortClients(context, file) : new PodClients(context, file);
+        connections = new ConnectionWatch(testbed, objects, file, clientSide, clock);
         var endpoints = clientSide.endpoints();
-        leaders = new Leaders(StackObjects.of(context), endpoints);
-
+        leaders = new Leaders(objects, endpoints);
         proofs = file.clients().stream()
                 .filter(ClientSpec::writes)
-                .<SteadyCheck>map(client -> new WriteProof(
-                        client,
-                        endpoints.get(file.clients().indexOf(client)),
-                        context.settings().clock()))
+                .<SteadyCheck>map(client ->
+                        new WriteProof(client, endpoints.get(file.clients().indexOf(client)), clock))
                 .toList();
     }
 

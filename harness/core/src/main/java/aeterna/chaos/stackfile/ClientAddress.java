@@ -74,6 +74,10 @@ public record ClientAddress(
                 path);
     }
 
+    ServiceRef serviceRef(Yaml place) {
+        return new ServiceRef(service, namespace, Optional.of(port).filter(stated -> !stated.isEmpty()), place);
+    }
+
     /** Without its scheme, the address would be tested with another protocol than the user meant. */
     private static String schemeRemedy(String scheme, ClientProtocol protocol) {
         var own = protocol.schemes().stream()

@@ -6,6 +6,7 @@ import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.client.http.ClientHeader;
 import aeterna.chaos.extension.Arguments;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,11 @@ public record ClientSpec(
         Duration deadline,
         Duration latencyLimit,
         Map<String, String> secretNames) {
+    /** An error at the position of its address. */
+    public Problem problem(String what, String remedy) {
+        return place.problem(what, remedy);
+    }
+
     public String service() {
         return address.service();
     }
@@ -56,8 +62,7 @@ public record ClientSpec(
     }
 
     public ServiceRef serviceRef() {
-        return new ServiceRef(
-                service(), otherNamespace(), Optional.of(port()).filter(stated -> !stated.isEmpty()), place);
+        return address.serviceRef(place);
     }
 
     /** The Secret with the credentials. */

@@ -102,9 +102,6 @@ record DeploySection(Path directory) {
                     "wait");
         }
         var timeout = entry.find("timeout").map(StackFile::duration);
-        if (timeout.filter(time -> time.isZero() || time.isNegative()).isPresent()) {
-            throw entry.get("timeout").problem("'timeout' must be more than zero", "Use a time such as 10m.");
-        }
         var waitFor = entry.find("waitFor").map(DeploySection::conditions).orElse(Map.of());
         if (action.equals("gitops")) {
             reject(entry, "is set by the objects of a GitOps source", "namespace");
@@ -165,11 +162,8 @@ record DeploySection(Path directory) {
                 entry.list("values").stream().map(this::existing).toList(),
                 entry.list("set").stream().map(DeploySection::assignment).toList(),
                 remote,
-                entry.list("apiVersions").stream()
-                        .map(api -> ValueType.text()
-                                .map(ChartCapabilities::validApi)
-                                .read(api))
-                        .toList(),
+                entry.read("apiVersions", ValueType.listOf(ValueType.text().map(ChartCapabilities::validApi)))
+                        .orElse(List.of()),
                 place));
     }
 
@@ -181,9 +175,7 @@ record DeploySection(Path directory) {
         var repo = entry.find("repo").map(Yaml::text);
         var version = entry.find("version").map(Yaml::text);
         boolean plainHttp = entry.find("plainHttp").map(ValueType.flag()::read).orElse(false);
-        return Optional.of(ValueType.text()
-                .map(chart -> new RemoteChart(chart, repo, version, plainHttp))
-                .read(place));
+        return Optional.of(ValueType.at(place, () -> new RemoteChart(place.text(), repo, version, plainHttp)));
     }
 
     private static Map<String, Yaml> conditions(Yaml waitFor) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Reads the {@code fault} of one experiment. */
 final class ExperimentFault {
@@ -65,9 +66,10 @@ final class ExperimentFault {
         var type = catalog.get(key.text());
         var body = value.isMapping() ? expanded(value.get(key.text()), type) : value;
         if (!body.isMapping() && !body.isEmpty() && value.isMapping()) {
+            var keys = new TreeSet<>(keys(type));
             throw body.problem(
                     "the settings of " + type.name() + " must be a mapping",
-                    "Its keys are: " + sorted(keys(type)) + ".");
+                    "Its keys are: " + (keys.isEmpty() ? "none" : String.join(", ", keys)) + ".");
         }
         var section = body.isMapping() || body.isEmpty() ? settings(body, type) : Section.empty(body);
         var spec = new FaultSpec(
@@ -173,12 +175,6 @@ final class ExperimentFault {
         var keys = new HashSet<>(type.targets().keys());
         type.parameters().forEach(parameter -> keys.add(parameter.toString()));
         return keys;
-    }
-
-    private static String sorted(Set<String> keys) {
-        return keys.isEmpty()
-                ? "none"
-                : String.join(", ", keys.stream().sorted().toList());
     }
 
     private List<TargetSpec> targets(Section section, FaultDescriptor type) {

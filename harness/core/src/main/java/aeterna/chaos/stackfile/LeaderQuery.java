@@ -29,13 +29,7 @@ public sealed interface LeaderQuery {
                         "the leader's Service is in another namespace", "Use a Service in the stack's namespace.");
             }
             var path = ValueType.at(value, () -> Placeholder.fill(Placeholder.allowOnly(address.path()), ""));
-            return new HttpQuery(
-                    new ServiceRef(
-                            address.service(),
-                            Optional.empty(),
-                            Optional.of(address.port()).filter(port -> !port.isEmpty()),
-                            value),
-                    "/" + path);
+            return new HttpQuery(address.serviceRef(value), "/" + path);
         }
 
         @Override

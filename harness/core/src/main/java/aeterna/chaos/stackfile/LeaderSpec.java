@@ -91,42 +91,36 @@ public record LeaderSpec(
     static LeaderSpec read(
             String name, Yaml entry, Optional<String> namespace, List<ClientSpec> clients, Predicate<String> invalid) {
         var leader = Section.of(entry, KEYS);
-        var keys = Arrays.stream(Sign.values())
-                .map(Sign::toString)
-                .filter(leader::has)
+        var signs = Arrays.stream(Sign.values())
+                .filter(sign -> leader.has(sign.toString()))
                 .toList();
-        if (keys.size() != 1) {
+        if (signs.size() != 1) {
             throw entry.problem(
                     "the leader of '" + name + "' must be identified in exactly one way",
                     "Specify one of label, annotation, lease, client, http and command, such as label: role=primary.");
         }
-        var key = keys.get(0);
-        var sign = Sign.valueOf(key.toUpperCase(Locale.ROOT));
-        var value = leader.get(key);
+        var sign = signs.get(0);
+        var value = leader.get(sign.toString());
         if (sign == Sign.LABEL) {
             selector(value);
         }
         if (sign == Sign.ANNOTATION && !(value.isText() && value.text().matches("[^=\\s]+=\\S*"))) {
-            throw malformed(key, value);
+            throw malformed("annotation", value);
         }
-        if (sign == Sign.CLIENT
-                && !invalid.test(value.text())
-                && clients.stream()
-                        .noneMatch(client ->
-                                client.name().equals(value.text()) && client.supports(Feature.NAMES_INSTANCE))) {
-            throw value.problem(
-                    "'" + value.text() + "' is not a " + ClientSection.protocolsWith(Feature.NAMES_INSTANCE, " or ")
-                            + " client of this stack",
-                    "Specify such a client, or identify the leader by label, annotation, lease, http or command.");
-        }
-        for (var client : clients) {
-            var missing = client.protocol()
-                    .leaderKey()
-                    .filter(needed -> !client.arguments().has(needed));
-            if (sign == Sign.CLIENT && client.name().equals(value.text()) && missing.isPresent()) {
+        if (sign == Sign.CLIENT && !invalid.test(value.text())) {
+            var client = clients.stream()
+                    .filter(one -> one.name().equals(value.text()) && one.supports(Feature.NAMES_INSTANCE))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> value.problem(
+                                    "'" + value.text() + "' is not a "
+                                            + ClientSection.protocolsWith(Feature.NAMES_INSTANCE, " or ")
+                                            + " client of this stack",
+                                    "Specify such a client, or identify the leader by label, annotation, lease, http or command."));
+            var needed = client.protocol().leaderKey();
+            if (needed.isPresent() && !client.arguments().has(needed.get())) {
                 throw value.problem(
-                        "the client '" + client.name() + "' cannot find its leader",
-                        "Set its '" + missing.get() + "'.");
+                        "the client '" + client.name() + "' cannot find its leader", "Set its '" + needed.get() + "'.");
             }
         }
         if (sign == Sign.COMMAND && !leader.has("members")) {

@@ -26,7 +26,7 @@ final class ObservationSection {
                     section.read("cpuExcuse", ValueType.percentage()).orElse(defaults.cpuExcuse()),
                     section.read("lag", ValueType.duration()).orElse(defaults.lag()));
         } catch (IllegalArgumentException outOfRange) {
-            throw section.place()
+            throw section.mapping()
                     .problem(outOfRange.getMessage(), "See docs/reference/stack-yaml.md for the valid range.");
         }
     }

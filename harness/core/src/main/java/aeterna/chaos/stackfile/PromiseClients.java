@@ -44,10 +44,7 @@ final class PromiseClients {
     }
 
     void requireWritable(String name) {
-        var writers = Stream.concat(
-                        clients.stream().filter(ClientSpec::writes).map(ClientSpec::name),
-                        userWork.clientNames().stream())
-                .toList();
+        var writers = capable(ClientSpec::writes);
         if (!writers.contains(name) && !invalid.test(name)) {
             throw new Problem(
                     "'" + name + "' is not a client that writes",
@@ -122,14 +119,15 @@ final class PromiseClients {
                 overwriters.isPresent());
     }
 
-    /** The name of a client that has the feature. Container clients can implement any. */
-    String supported(Yaml name, String key, Feature feature) {
-        var capable = Stream.concat(
-                        clients.stream()
-                                .filter(client -> client.supports(feature))
-                                .map(ClientSpec::name),
-                        userWork.clientNames().stream())
+    /** The names of those built-in clients, and of the container clients, which can implement anything. */
+    private List<String> capable(Predicate<ClientSpec> builtIn) {
+        return Stream.concat(clients.stream().filter(builtIn).map(ClientSpec::name), userWork.clientNames().stream())
                 .toList();
+    }
+
+    /** The name of a client that has the feature. */
+    String supported(Yaml name, String key, Feature feature) {
+        var capable = capable(client -> client.supports(feature));
         if (!capable.contains(name.text()) && !invalid.test(name.text())) {
             throw name.problem(
                     "'" + key + "' needs a " + ClientSection.protocolsWith(feature, ", ")

@@ -82,7 +82,7 @@ final class PromisesSection {
         var own = experiment
                 .find("promises")
                 .map(value -> promisesIn(value, Set.copyOf(catalog.names())))
-                .orElseGet(() -> Section.empty(experiment.place()));
+                .orElseGet(() -> Section.empty(experiment.mapping()));
         if (own.has(NO_DATA_LOSS) && own.list(NO_DATA_LOSS).isEmpty()) {
             throw own.get(NO_DATA_LOSS)
                     .problem(

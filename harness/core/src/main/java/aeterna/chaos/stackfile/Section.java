@@ -32,11 +32,6 @@ record Section(Yaml mapping, boolean empty, Optional<Section> inherited) {
         return new Section(mapping, empty, Optional.of(defaults));
     }
 
-    /** The section's own mapping, for messages. */
-    Yaml place() {
-        return mapping;
-    }
-
     /** Rejects unknown keys before anything is read, because a mistyped key would also be reported as missing. */
     static Section of(Yaml mapping, Set<String> keys) {
         return of(mapping, keys, "");

@@ -77,7 +77,7 @@ final class TargetSection {
         var given = FaultForm.ANY_TARGET.roles().stream().filter(target::has).toList();
         var remedy = "Specify one of: " + String.join(", ", allowed) + ".";
         if (given.size() != 1) {
-            throw target.place()
+            throw target.mapping()
                     .problem(
                             given.isEmpty()
                                     ? "the target is missing"

@@ -29,13 +29,12 @@ public final class ClientPolicies {
         var error = names.isEmpty() ? "" : endpoint.ping().error();
         if (!error.isEmpty()) {
 
-            throw client.place()
-                    .problem(
-                            "the NetworkPolicy " + String.join(", ", names)
-                                    + " does not allow traffic from the namespace " + Probes.NAMESPACE
-                                    + " to the Service '" + client.service() + "', and the client '" + client.name()
-                                    + "' fails: " + error,
-                            "Add a NetworkPolicy that allows this traffic for the test.");
+            throw client.problem(
+                    "the NetworkPolicy " + String.join(", ", names)
+                            + " does not allow traffic from the namespace " + Probes.NAMESPACE
+                            + " to the Service '" + client.service() + "', and the client '" + client.name()
+                            + "' fails: " + error,
+                    "Add a NetworkPolicy that allows this traffic for the test.");
         }
     }
 

@@ -148,10 +148,9 @@ public final class ClientSecrets {
         var configured = keys.find(ClientKeys.CONFIG_MAP).map(configMaps);
         if (secret.isEmpty() && configured.isEmpty()) {
             if (fixed.isEmpty() && authentication == Authentication.REQUIRED) {
-                throw client.place()
-                        .problem(
-                                "the client '" + client.name() + "' has no credentials",
-                                "Add secret: NAME, for a Secret with the keys username and password.");
+                throw client.problem(
+                        "the client '" + client.name() + "' has no credentials",
+                        "Add secret: NAME, for a Secret with the keys username and password.");
             }
             // The parser accepts a user name without a Secret only with a client certificate.
             return fixed.map(username -> new Credentials(username, ""));

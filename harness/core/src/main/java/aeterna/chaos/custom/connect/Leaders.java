@@ -6,6 +6,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.stackfile.LeaderSpec;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the leader pods of a custom stack. */
@@ -16,23 +17,19 @@ public record Leaders(StackObjects objects, List<CustomEndpoint> endpoints) {
         var cluster = objects.cluster();
         var namespace = objects.namespace();
         return switch (leader.sign()) {
-            case LABEL -> alive(cluster.pods(namespace, LeaderSpec.labels(value)));
-            case ANNOTATION ->
-                alive(cluster.pods(namespace, Map.of())).stream()
-                        .filter(pod -> cluster.manifest("v1", "Pod", namespace, pod.name())
-                                .filter(text -> text.textsAt("metadata", "annotations")
-                                        .entrySet()
-                                        .containsAll(entry(value).entrySet()))
-                                .isPresent())
-                        .toList();
+            case LABEL -> alive(LeaderSpec.labels(value));
+            case ANNOTATION -> {
+                var annotation = value.split("=", 2);
+                yield aliveWhere(pod -> cluster.manifest("v1", "Pod", namespace, pod.name())
+                        .filter(found -> found.is(annotation[1], "metadata", "annotations", annotation[0]))
+                        .isPresent());
+            }
             case LEASE -> {
                 var holder = cluster.manifest("coordination.k8s.io/v1", "Lease", namespace, value)
                         .flatMap(lease -> lease.textAt("spec", "holderIdentity"))
                         .orElse("");
                 // Leader election libraries often append an id to the pod's name.
-                yield alive(cluster.pods(namespace, Map.of())).stream()
-                        .filter(pod -> holder.equals(pod.name()) || holder.startsWith(pod.name() + "_"))
-                        .toList();
+                yield aliveWhere(pod -> holder.equals(pod.name()) || holder.startsWith(pod.name() + "_"));
             }
             case HTTP, COMMAND -> poll(leader).leaders();
             case CLIENT -> {
@@ -41,9 +38,7 @@ public record Leaders(StackObjects objects, List<CustomEndpoint> endpoints) {
                         .map(endpoint -> endpoint.ping().instance())
                         .filter(address -> !address.isEmpty())
                         .toList();
-                yield alive(cluster.pods(namespace, Map.of())).stream()
-                        .filter(pod -> answering.stream().anyMatch(pod::isAt))
-                        .toList();
+                yield aliveWhere(pod -> answering.stream().anyMatch(pod::isAt));
             }
         };
     }
@@ -70,19 +65,20 @@ public record Leaders(StackObjects objects, List<CustomEndpoint> endpoints) {
 
     private LeaderPoll poll(LeaderSpec leader) {
         var labels = leader.members().map(LeaderSpec::labels).orElse(Map.of());
-        return LeaderPoll.run(objects, leader, alive(objects.cluster().pods(objects.namespace(), labels)));
+        return LeaderPoll.run(objects, leader, alive(labels));
     }
 
     private static String names(List<PodStatus> pods) {
         return pods.stream().map(PodStatus::name).collect(Collectors.joining(", "));
     }
 
-    private static List<PodStatus> alive(List<PodStatus> pods) {
-        return pods.stream().filter(pod -> pod.ready() && !pod.terminating()).toList();
+    private List<PodStatus> alive(Map<String, String> labels) {
+        return objects.cluster().pods(objects.namespace(), labels).stream()
+                .filter(pod -> pod.ready() && !pod.terminating())
+                .toList();
     }
 
-    private static Map<String, String> entry(String text) {
-        var parts = text.split("=", 2);
-        return Map.of(parts[0], parts[1]);
+    private List<PodStatus> aliveWhere(Predicate<PodStatus> which) {
+        return alive(Map.of()).stream().filter(which).toList();
     }
 }

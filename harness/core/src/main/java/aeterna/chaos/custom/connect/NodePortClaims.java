@@ -5,6 +5,8 @@ import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.stackfile.StackFile;
 import java.util.List;
+import java.util.Map;
+import org.apache.commons.lang3.StringUtils;
 
 /** Records in a ConfigMap which stack uses a testbed's reserved node ports, so that the next stack can take them over. */
 public record NodePortClaims(Cluster cluster) {
@@ -28,22 +30,17 @@ public record NodePortClaims(Cluster cluster) {
      * @param clients each as {@code NAME}, or as {@code NAME.NAMESPACE} if its Service is in another namespace
      */
     void take(String namespace, List<String> clients) {
-        cluster.manifest("v1", "ConfigMap", WHERE, NAME)
-                .flatMap(taken -> taken.at("data"))
-                .filter(taken -> !taken.get("namespace").text().equals(namespace)
-                        || !taken.get("clients").text().equals(String.join(" ", clients)))
-                .ifPresent(taken -> {
-                    for (var client : taken.get("clients").text().split(" ", -1)) {
-                        if (client.isEmpty()) {
-                            continue;
-                        }
-                        var parts = client.split("\\.", 2);
-                        var where = parts.length > 1
-                                ? parts[1]
-                                : taken.get("namespace").text();
-                        cluster.delete(new ObjectId("v1", "Service", where, service(parts[0])).manifest());
-                    }
-                });
+        var names = String.join(" ", clients);
+        var taken = cluster.manifest("v1", "ConfigMap", WHERE, NAME)
+                .map(found -> found.textsAt("data"))
+                .orElse(Map.of());
+        if (!namespace.equals(taken.get("namespace")) || !names.equals(taken.get("clients"))) {
+            for (var client : StringUtils.split(taken.getOrDefault("clients", ""))) {
+                var parts = client.split("\\.", 2);
+                var where = parts.length > 1 ? parts[1] : taken.get("namespace");
+                cluster.delete(new ObjectId("v1", "Service", where, service(parts[0])).manifest());
+            }
+        }
         cluster.apply("""
             apiVersion: v1
             kind: ConfigMap
@@ -53,7 +50,7 @@ public record NodePortClaims(Cluster cluster) {
             data:
               namespace: "%s"
               clients: "%s"
-            """.formatted(NAME, WHERE, namespace, String.join(" ", clients)));
+            """.formatted(NAME, WHERE, namespace, names));
     }
 
     /** The name of a client's NodePort Service. Existing testbeds have Services with this prefix. */

@@ -60,22 +60,19 @@ final class NodePortEndpoint implements ForwardingEndpoint, CustomEndpoint {
         var routing = new ServiceRouting(service);
         var selector = routing.selector();
         if (selector.isEmpty()) {
-            throw client.place()
-                    .problem(
-                            "the Service '" + client.service() + "' has no selector",
-                            "Specify a Service that selects pods.");
+            throw client.problem(
+                    "the Service '" + client.service() + "' has no selector", "Specify a Service that selects pods.");
         }
         var namespace = client.namespace(objects.namespace());
 
         if (routing.nodeLocal()
                 && objects.cluster().pods(namespace, selector).stream()
                         .noneMatch(pod -> pod.node().equals(entryNode))) {
-            throw client.place()
-                    .problem(
-                            "the Service '" + client.service() + "' has internalTrafficPolicy: Local, and no pod on "
-                                    + entryNode + ", where clients enter the testbed",
-                            "Run one of its pods on that node, or use a client of the application that calls this"
-                                    + " Service.");
+            throw client.problem(
+                    "the Service '" + client.service() + "' has internalTrafficPolicy: Local, and no pod on "
+                            + entryNode + ", where clients enter the testbed",
+                    "Run one of its pods on that node, or use a client of the application that calls this"
+                            + " Service.");
         }
         objects.cluster()
                 .apply(routing.nodePortService(

@@ -50,12 +50,11 @@ public final class PodClients implements ClientPlacement {
         }
         for (var client : file.clients()) {
             if (!BuiltInProtocols.shipped(client.protocol())) {
-                throw client.place()
-                        .problem(
-                                "the protocol '" + client.protocol().name()
-                                        + "' is an extension, and the probe pods in an existing cluster have only the built-in protocols",
-                                "Test the stack on a testbed, without --context, or give the client '" + client.name()
-                                        + "' a built-in protocol.");
+                throw client.problem(
+                        "the protocol '" + client.protocol().name()
+                                + "' is an extension, and the probe pods in an existing cluster have only the built-in protocols",
+                        "Test the stack on a testbed, without --context, or give the client '" + client.name()
+                                + "' a built-in protocol.");
             }
             requireInScope(client);
             client.protocol().validateInExistingCluster(client.address().path(), client.arguments());
@@ -66,32 +65,28 @@ public final class PodClients implements ClientPlacement {
     private static void requireInScope(ClientSpec client) {
         for (var secret : client.secrets()) {
             if (secret.contains("/")) {
-                throw client.place()
-                        .problem(
-                                "in an existing cluster, the harness does not read the Secret " + secret
-                                        + " in another namespace",
-                                "Copy it to the stack's namespace.");
+                throw client.problem(
+                        "in an existing cluster, the harness does not read the Secret " + secret
+                                + " in another namespace",
+                        "Copy it to the stack's namespace.");
             }
         }
         if (client.arguments().has(ClientKeys.CONFIG_MAP)) {
-            throw client.place()
-                    .problem(
-                            "in an existing cluster, the harness does not read ConfigMaps",
-                            "Copy the credentials to a Secret, and use 'secret'.");
+            throw client.problem(
+                    "in an existing cluster, the harness does not read ConfigMaps",
+                    "Copy the credentials to a Secret, and use 'secret'.");
         }
         client.otherNamespace().ifPresent(other -> {
             if (client.protocol().mayChangeData(client.arguments())) {
-                throw client.place()
-                        .problem(
-                                "in an existing cluster, a client cannot write to a Service in another namespace ("
-                                        + other + ")",
-                                "Use a client that only reads and has no 'send', or test the stack on a testbed.");
+                throw client.problem(
+                        "in an existing cluster, a client cannot write to a Service in another namespace (" + other
+                                + ")",
+                        "Use a client that only reads and has no 'send', or test the stack on a testbed.");
             }
             if (!client.port().matches("\\d+")) {
-                throw client.place()
-                        .problem(
-                                "in an existing cluster, the harness cannot look up the port of a Service in another namespace",
-                                "Specify the port's number, such as " + client.service() + "." + other + ":8080.");
+                throw client.problem(
+                        "in an existing cluster, the harness cannot look up the port of a Service in another namespace",
+                        "Specify the port's number, such as " + client.service() + "." + other + ":8080.");
             }
         });
     }

@@ -36,10 +36,9 @@ public record StackObjects(Cluster cluster, String namespace, String kubectl) {
     Yaml service(ClientSpec client) {
         var where = client.namespace(namespace);
         return cluster.manifest("v1", "Service", where, client.service())
-                .orElseThrow(() -> client.place()
-                        .problem(
-                                "the Service '" + client.service() + "' does not exist in the namespace " + where,
-                                "List the Services with: " + kubectl + " get services -n " + where + "."));
+                .orElseThrow(() -> client.problem(
+                        "the Service '" + client.service() + "' does not exist in the namespace " + where,
+                        "List the Services with: " + kubectl + " get services -n " + where + "."));
     }
 
     EndpointSpec endpoint(ClientSpec client, String address) {

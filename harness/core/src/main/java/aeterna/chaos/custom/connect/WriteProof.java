@@ -7,6 +7,7 @@ import aeterna.chaos.time.Clock;
 import aeterna.chaos.workload.LedgerKeys;
 import aeterna.chaos.workload.LedgerReader;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The steady check that a client's writes can be read back. Behind a lagging replica a value is never visible at once, so there a look
@@ -16,8 +17,8 @@ public final class WriteProof implements SteadyCheck {
     private final ClientSpec client;
     private final CustomEndpoint endpoint;
     private final Clock clock;
-    private Optional<ProofWrite> awaited = Optional.empty();
-    private long looks;
+    private final AtomicLong looks = new AtomicLong();
+    private volatile Optional<ProofWrite> awaited = Optional.empty();
 
     public WriteProof(ClientSpec client, CustomEndpoint endpoint, Clock clock) {
         this.client = client;
@@ -34,7 +35,7 @@ public final class WriteProof implements SteadyCheck {
 
     @Override
     public Look look() {
-        var keys = nextKeys();
+        var keys = LedgerKeys.of(client.name() + " proof " + looks.incrementAndGet(), clock.wallTime());
         var error = client.advice()
                 .addedTo(endpoint.prove(keys.key(0), keys.key(1)))
                 .error();
@@ -43,7 +44,7 @@ public final class WriteProof implements SteadyCheck {
                 || error.equals(CustomEndpoint.FINDS_ANYTHING)
                 || error.equals(CustomEndpoint.WRONG_VALUE);
         if (!invisible) {
-            await(Optional.empty());
+            awaited = Optional.empty();
         } else if (onlyLags(keys)) {
             return new Look(true, "written, and read back after a delay");
         }
@@ -59,7 +60,7 @@ public final class WriteProof implements SteadyCheck {
     }
 
     private boolean onlyLags(LedgerKeys latest) {
-        var earlier = awaited();
+        var earlier = awaited;
         var arrived = earlier.map(ProofWrite::keys)
                 .filter(keys ->
                         endpoint.confirm(keys.key(0), keys.key(1)).error().isEmpty())
@@ -69,21 +70,8 @@ public final class WriteProof implements SteadyCheck {
                         .isPresent()) {
             return earlier.orElseThrow().lagging();
         }
-        await(Optional.of(new ProofWrite(latest, clock.nanos(), arrived)));
+        awaited = Optional.of(new ProofWrite(latest, clock.nanos(), arrived));
         return arrived;
-    }
-
-    private synchronized LedgerKeys nextKeys() {
-        looks++;
-        return LedgerKeys.of(client.name() + " proof " + looks, clock.wallTime());
-    }
-
-    private synchronized Optional<ProofWrite> awaited() {
-        return awaited;
-    }
-
-    private synchronized void await(Optional<ProofWrite> write) {
-        awaited = write;
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -85,9 +84,9 @@ public record FaultSpec(
         if (form == FaultForm.REPETITION) {
             entries.add("fault: " + parts.get(0));
         } else if (!steps.isEmpty()) {
-            entries.add(steps.stream().map(StepSpec::toString).collect(Collectors.joining(", ", "steps: [", "]")));
+            entries.add("steps: " + steps);
         } else if (!parts.isEmpty()) {
-            entries.add(parts.stream().map(FaultSpec::toString).collect(Collectors.joining(", ", "faults: [", "]")));
+            entries.add("faults: " + parts);
         }
         entries.addAll(parameterEntries());
         return "{" + type + ": {" + String.join(", ", entries) + "}}";
