@@ -38,12 +38,12 @@ final class AmqpConsumer implements QueueConsumer {
         this.queue = queue;
         this.prefetch = prefetch;
         this.onClose = onClose;
-        current = new ConsumerLink(new AmqpLink(broker));
+        current = new ConsumerLink();
     }
 
     /** What is valid only on one connection. */
-    private static final class ConsumerLink {
-        final AmqpLink link;
+    private final class ConsumerLink {
+        final AmqpLink link = new AmqpLink(broker);
         final BlockingQueue<Delivery> arrived = new LinkedBlockingQueue<>();
         volatile boolean cancelled;
         long unacknowledged;
@@ -51,10 +51,6 @@ final class AmqpConsumer implements QueueConsumer {
         String marker = "";
         boolean ended;
         boolean silentSinceMarker;
-
-        ConsumerLink(AmqpLink link) {
-            this.link = link;
-        }
     }
 
     private <T> T call(Duration within, AmqpLink.ChannelWork<T> work) throws IOException {
@@ -62,7 +58,7 @@ final class AmqpConsumer implements QueueConsumer {
             return current.link.call(within, work);
         }
         current.link.close();
-        var fresh = new ConsumerLink(new AmqpLink(broker));
+        var fresh = new ConsumerLink();
         current = fresh;
         return fresh.link.call(within, channel -> {
             queue.declare(channel);

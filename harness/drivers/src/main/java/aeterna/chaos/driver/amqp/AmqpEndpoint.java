@@ -176,9 +176,4 @@ final class AmqpEndpoint implements CustomEndpoint, MessageQueue, AutoCloseable 
             deleteAll();
         }
     }
-
-    @Override
-    public String toString() {
-        return client.name();
-    }
 }

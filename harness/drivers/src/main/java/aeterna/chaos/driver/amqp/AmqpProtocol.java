@@ -1,5 +1,6 @@
 package aeterna.chaos.driver.amqp;
 
+import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.Endpoint;
@@ -114,17 +115,14 @@ public record AmqpProtocol() implements ClientProtocol {
 
     @Override
     public Optional<String> advice(String error, boolean tls) {
-        if (error.contains("Login was refused")) {
-            return Optional.of("check the client's 'secret' and 'username'");
-        }
-        if (error.contains("ACCESS_REFUSED")) {
-            return Optional.of(
-                    "the user must configure and read the queue, and write to amq.default; see 'queuePrefix'");
-        }
-        if (error.contains("NOT_ALLOWED")) {
-            return Optional.of("use SERVICE:PORT/VHOST with a virtual host that the user may access");
-        }
-        return ClientProtocol.super.advice(error, tls);
+        return ClientAdvice.when(error, "Login was refused", "check the client's 'secret' and 'username'")
+                .or(() -> ClientAdvice.when(
+                        error,
+                        "ACCESS_REFUSED",
+                        "the user must configure and read the queue, and write to amq.default; see 'queuePrefix'"))
+                .or(() -> ClientAdvice.when(
+                        error, "NOT_ALLOWED", "use SERVICE:PORT/VHOST with a virtual host that the user may access"))
+                .or(() -> ClientAdvice.aboutTls(error, tls));
     }
 
     @Override

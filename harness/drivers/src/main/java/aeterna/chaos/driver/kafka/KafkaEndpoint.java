@@ -9,6 +9,7 @@ import aeterna.chaos.client.QueueConsumer;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,9 +58,7 @@ final class KafkaEndpoint implements CustomEndpoint, MessageQueue {
         var caveats = new ArrayList<String>();
         var weaker = lessReplicated;
         if (!weaker.isEmpty()) {
-            caveats.add("its topic has more replicas than "
-                    + String.join(", ", weaker.subList(0, Math.min(TOPICS_NAMED, weaker.size())))
-                    + (weaker.size() > TOPICS_NAMED ? " and " + (weaker.size() - TOPICS_NAMED) + " more" : ""));
+            caveats.add("its topic has more replicas than " + Words.first(TOPICS_NAMED, weaker));
         }
         caveats.add(group.isEmpty() ? "does not test consumer groups" : "does not test rebalances");
         var usual = EndpointTraits.DEFAULT;
