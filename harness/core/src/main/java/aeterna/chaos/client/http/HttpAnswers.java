@@ -22,20 +22,17 @@ record HttpAnswers(RecordMatcher matcher, int echoes, boolean saysNotFound, bool
      *
      * @param answer empty for 404 and 410
      * @param sent the keys that may be stored
+     * @param lists whether the service is already known to return records that were not asked for
      */
-    static HttpAnswers of(RecordMatcher matcher, String key, Optional<String> answer, Collection<String> sent) {
+    static HttpAnswers of(
+            RecordMatcher matcher, String key, Optional<String> answer, Collection<String> sent, boolean lists) {
         var body = answer.orElse("");
         return new HttpAnswers(
                 matcher,
                 matcher.occurrences(body, key),
                 answer.isEmpty(),
                 isPage(body),
-                matcher.otherRecord(body, key, sent).isPresent());
-    }
-
-    /** The same for a service that is known to return records that were not asked for. */
-    HttpAnswers listing() {
-        return new HttpAnswers(matcher, echoes, saysNotFound, servesPages, true);
+                lists || matcher.otherRecord(body, key, sent).isPresent());
     }
 
     /** The meaning of a 2xx response to the read of a key. */

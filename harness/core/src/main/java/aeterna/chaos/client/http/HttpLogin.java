@@ -15,7 +15,7 @@ final class HttpLogin {
 
     private final Supplier<HttpConversation> login;
     private final Clock clock;
-    private Optional<LoginAttempt> current = Optional.empty();
+    private volatile Optional<LoginAttempt> current = Optional.empty();
     private CompletableFuture<LoginAttempt> latest;
 
     /** @param lifetime empty if the server does not state it */
@@ -31,15 +31,8 @@ final class HttpLogin {
     }
 
     /** Starts with the current session of another login. */
-    void adopt(HttpLogin other) {
-        var session = other.current();
-        synchronized (this) {
-            current = session;
-        }
-    }
-
-    private synchronized Optional<LoginAttempt> current() {
-        return current;
+    synchronized void adopt(HttpLogin other) {
+        current = other.current;
     }
 
     /** The current session, or else a new login, which may have failed. */

@@ -137,7 +137,8 @@ public final class HttpOnce implements AutoCloseable {
         return call(within(within, Timeouts.CONNECT), request, response -> {
             var text = response.body().string();
             if (response.code() != 200) {
-                throw unexpected(request, response.code(), text);
+                var answer = redaction.of(said(response.code(), text));
+                throw new IOException(request.method() + " " + request.url() + " answered " + answer);
             }
             return text;
         });
@@ -145,10 +146,6 @@ public final class HttpOnce implements AutoCloseable {
 
     static boolean notFound(int code) {
         return code == 404 || code == 410;
-    }
-
-    private IOException unexpected(Request request, int code, String text) {
-        return new IOException(request.method() + " " + request.url() + " answered " + redaction.of(said(code, text)));
     }
 
     /** Opens a WebSocket. {@code ping} is both the interval and the timeout of its pings. */

@@ -210,10 +210,9 @@ public final class HttpRecords {
 
     /** @param nearby a response in which a search or a range scan would return a record that was not asked for */
     synchronized void learn(String neverWritten, FetchedRecord absent, String nearby) {
-        var learned = HttpAnswers.of(matcher, neverWritten, absent.text(), sent);
         var lists = answers.filter(HttpAnswers::lists).isPresent()
                 || matcher.otherRecord(nearby, neverWritten, sent).isPresent();
-        answers = Optional.of(lists ? learned.listing() : learned);
+        answers = Optional.of(HttpAnswers.of(matcher, neverWritten, absent.text(), sent, lists));
         traitsOfNotFound = AnswerTraits.of(absent.answer());
     }
 

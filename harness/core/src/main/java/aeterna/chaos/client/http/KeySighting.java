@@ -1,7 +1,6 @@
 package aeterna.chaos.client.http;
 
 import java.util.regex.Pattern;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -14,14 +13,7 @@ import tools.jackson.databind.JsonNode;
 record KeySighting(int mentions, int elements, int traces) {
     static KeySighting of(String answer, Pattern token, int traces) {
         var mentions = (int) token.matcher(answer).results().count();
-        if (mentions < 2) {
-            return new KeySighting(mentions, mentions, traces);
-        }
-        try {
-            return new KeySighting(mentions, elements(HttpOnce.JSON.readTree(answer), token), traces);
-        } catch (JacksonException notJson) {
-            return new KeySighting(mentions, 0, traces);
-        }
+        return new KeySighting(mentions, mentions < 2 ? mentions : elements(HttpAnswer.parse(answer), token), traces);
     }
 
     /** Whether the record exists without its value. */

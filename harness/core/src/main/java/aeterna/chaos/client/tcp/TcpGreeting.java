@@ -38,11 +38,6 @@ public record TcpGreeting(String protocol, String send, String expect) {
         return (send.isEmpty() ? draft : draft.with("send", send)).with("expect", expect);
     }
 
-    /** The draft for a protocol that has no client. */
-    public ClientDraft unsupported(String address) {
-        return draft(address, "there is no " + protocol + " client");
-    }
-
     /** @param words the names and numbers of a port */
     static Optional<TcpGreeting> of(List<String> words) {
         return words.stream()

@@ -60,7 +60,8 @@ public record TcpProtocol() implements ClientProtocol {
     public Optional<ClientDraft> draft(ServicePort port) {
         var known = TcpGreeting.of(port.words());
         if (known.isPresent()) {
-            return Optional.of(port.withTlsIfNeeded(known.get().unsupported(port.address())));
+            var reason = "there is no " + known.get().protocol() + " client";
+            return Optional.of(port.withTlsIfNeeded(known.get().draft(port.address(), reason)));
         }
         if (port.tls()) {
             return Optional.of(TcpGreeting.TLS
