@@ -1,5 +1,6 @@
 package aeterna.chaos.consistency.transaction;
 
+import aeterna.chaos.consistency.transaction.TransactionEdge.EdgeType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +24,11 @@ final class CycleSearch {
         return cyclic(arcs(edges)).stream().map(GraphArc::edge).toList();
     }
 
-    /** A short cycle, if there is any. */
-    static Optional<List<TransactionEdge>> any(List<TransactionEdge> edges) {
-        return shortest(arcs(edges));
+    /** A short cycle that has only edges of these types, if there is any. */
+    static Optional<List<TransactionEdge>> any(List<TransactionEdge> edges, EdgeType... types) {
+        var allowed = List.of(types);
+        return shortest(arcs(
+                edges.stream().filter(edge -> allowed.contains(edge.type())).toList()));
     }
 
     /**

@@ -49,13 +49,9 @@ public record ListAppendCheck(Optional<TransactionAnomaly> anomaly, boolean tooL
 
     private static Optional<TransactionAnomaly> forbiddenCycle(
             AppendIndex index, List<EdgeInference> keys, List<TransactionEdge> edges, IsolationLevel level) {
-        var found = CycleSearch.any(edges.stream()
-                        .filter(edge -> edge.type() == EdgeType.WW)
-                        .toList())
+        var found = CycleSearch.any(edges, EdgeType.WW)
                 .map(cycle -> proven(AnomalyType.G0, cycle, index))
-                .or(() -> CycleSearch.any(edges.stream()
-                                .filter(edge -> !edge.antiDependency())
-                                .toList())
+                .or(() -> CycleSearch.any(edges, EdgeType.WW, EdgeType.WR)
                         .map(cycle -> proven(AnomalyType.G1C, cycle, index)));
         if (level != IsolationLevel.READ_COMMITTED) {
             found = found.or(() ->
@@ -65,7 +61,8 @@ public record ListAppendCheck(Optional<TransactionAnomaly> anomaly, boolean tooL
                             .findFirst());
         }
         return level == IsolationLevel.SERIALIZABLE
-                ? found.or(() -> CycleSearch.any(edges).map(cycle -> proven(AnomalyType.G2, cycle, index)))
+                ? found.or(() ->
+                        CycleSearch.any(edges, EdgeType.values()).map(cycle -> proven(AnomalyType.G2, cycle, index)))
                 : found;
     }
 

@@ -49,12 +49,7 @@ final class ReadAnomalies {
                             "T1 read " + named(value, key) + ", which no transaction appended");
                 }
             } else if (index.get(append.transaction()).aborted()) {
-                report(
-                        AnomalyType.G1A,
-                        append.transaction(),
-                        "wr",
-                        read,
-                        "T2 read " + named(value, key) + ", although T1 aborted");
+                report(AnomalyType.G1A, append, read, "T2 read " + named(value, key) + ", although T1 aborted");
             } else if (!seen.add(value)) {
                 report(
                         AnomalyType.DUPLICATE_APPEND,
@@ -65,8 +60,7 @@ final class ReadAnomalies {
                     && append.transaction() != read.transaction()) {
                 report(
                         AnomalyType.INTERNAL,
-                        append.transaction(),
-                        "wr",
+                        append,
                         read,
                         "T2 read " + named(value, key) + " without T1's earlier appends before it");
             }
@@ -92,12 +86,7 @@ final class ReadAnomalies {
         var values = read.values();
         var last = values.isEmpty() ? null : key.appends().get(values.get(values.size() - 1));
         if (last != null && last.transaction() != read.transaction() && !last.last()) {
-            report(
-                    AnomalyType.G1B,
-                    last.transaction(),
-                    "wr",
-                    read,
-                    "T2 read " + named(last.value(), key) + " without T1's next append");
+            report(AnomalyType.G1B, last, read, "T2 read " + named(last.value(), key) + " without T1's next append");
         }
         if (longest.values().subList(0, values.size()).equals(values)) {
             return;
@@ -147,6 +136,10 @@ final class ReadAnomalies {
         if (precedes(type)) {
             first = TransactionAnomaly.of(type, read.key(), index.get(read.transaction()), because);
         }
+    }
+
+    private void report(AnomalyType type, ListAppend seen, ListRead read, String because) {
+        report(type, seen.transaction(), "wr", read, because);
     }
 
     private void report(AnomalyType type, int other, String label, ListRead read, String because) {
