@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.commons.lang3.function.FailableRunnable;
 
 /** A TCP relay on loopback that can withhold a server's responses. Thread-safe. */
 final class FaultyRelay implements AutoCloseable {
@@ -73,11 +74,7 @@ final class FaultyRelay implements AutoCloseable {
         }
     }
 
-    private interface SocketTask {
-        void run() throws IOException;
-    }
-
-    private static void start(SocketTask task) {
+    private static void start(FailableRunnable<IOException> task) {
         var thread = new Thread(() -> {
             try {
                 task.run();

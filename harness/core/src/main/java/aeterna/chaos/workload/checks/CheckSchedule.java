@@ -43,7 +43,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
                         "the check '" + name + "' does not pass before the fault: " + first.seen(),
                         "A check must pass in the steady state. See docs/guides/load-and-checks.md.");
             }
-            return new RunningCheck(this, time, recorder, passed.result());
+            return new RunningCheck(time, recorder, passed.result());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Problem("interrupted while evaluating the check '" + name + "'", "Run it again.", stopped);
@@ -74,8 +74,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         return "check " + name;
     }
 
-    private static final class RunningCheck implements Running {
-        private final CheckSchedule schedule;
+    private final class RunningCheck implements Running {
         private final Timekeeper time;
         private final Recorder recorder;
         private final CustomCheck.CheckResult before;
@@ -83,22 +82,20 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         private final AtomicBoolean lastBegun = new AtomicBoolean();
         private final AtomicInteger inProgress = new AtomicInteger();
 
-        RunningCheck(CheckSchedule schedule, Timekeeper time, Recorder recorder, CustomCheck.CheckResult before) {
+        RunningCheck(Timekeeper time, Recorder recorder, CustomCheck.CheckResult before) {
             this.before = before;
-            this.schedule = schedule;
             this.time = time;
             this.recorder = recorder;
-            repeating = schedule.every()
-                    .map(pause -> time.every(pause, pause, () -> {
+            repeating = every.map(pause -> time.every(pause, pause, () -> {
                         inProgress.incrementAndGet();
-                        evaluate(schedule.check());
+                        evaluateAndRecord(check);
                     }))
                     .orElse(() -> {});
         }
 
-        private void evaluate(CustomCheck how) {
+        private void evaluateAndRecord(CustomCheck how) {
             try {
-                recorder.record(schedule.evaluate(time, how).entry());
+                recorder.record(evaluate(time, how).entry());
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             } finally {
@@ -121,7 +118,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         public List<Entry.ReadBack> readBack() {
             if (!lastBegun.getAndSet(true)) {
                 inProgress.incrementAndGet();
-                time.at(time.nanos(), () -> evaluate(() -> schedule.check().evaluateAtEnd(before)));
+                time.at(time.nanos(), () -> evaluateAndRecord(() -> check.evaluateAtEnd(before)));
             }
             return List.of();
         }

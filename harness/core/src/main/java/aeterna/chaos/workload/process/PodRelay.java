@@ -1,8 +1,8 @@
 package aeterna.chaos.workload.process;
 
+import aeterna.chaos.client.IdleConnections;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Problem;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -101,21 +101,13 @@ public final class PodRelay implements AutoCloseable {
 
     private void fail(String how) {
         failure = how;
-        sockets.values().forEach(relayed -> closeQuietly(relayed.socket()));
+        sockets.values().forEach(relayed -> IdleConnections.discard(relayed.socket()));
     }
 
     @Override
     public void close() {
         fail("was stopped");
         program.close();
-    }
-
-    private static void closeQuietly(Closeable socket) {
-        try {
-            socket.close();
-        } catch (IOException alreadyBroken) {
-            // There is nothing left to release.
-        }
     }
 
     /** One connection. It has its own queue, so that a client that reads slowly does not delay the others. */
@@ -128,7 +120,7 @@ public final class PodRelay implements AutoCloseable {
         void receive(byte[] chunk) {
             unanswered.set(false);
             if (!unread.offer(chunk)) {
-                closeQuietly(socket);
+                IdleConnections.discard(socket);
             }
         }
 
@@ -195,10 +187,11 @@ public final class PodRelay implements AutoCloseable {
                 while (true) {
                     var socket = server.accept();
                     threads.execute(() -> target.get()
-                            .ifPresentOrElse(address -> forward(socket, address), () -> closeQuietly(socket)));
+                            .ifPresentOrElse(
+                                    address -> forward(socket, address), () -> IdleConnections.discard(socket)));
                 }
             } catch (IOException closed) {
-                closeQuietly(server);
+                IdleConnections.discard(server);
             }
         }
 
@@ -230,7 +223,7 @@ public final class PodRelay implements AutoCloseable {
 
         @Override
         public void close() {
-            closeQuietly(server);
+            IdleConnections.discard(server);
         }
     }
 }
