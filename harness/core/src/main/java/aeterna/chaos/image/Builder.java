@@ -5,14 +5,11 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.AsyncResults;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,13 +22,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Builds offline images in two parallel lanes: one compiles (CPU-bound), and the other downloads and assembles (I/O-bound). Finished parts
  * are reused from the {@link BuildCache}.
  */
 final class Builder {
-    private static final Duration DOCKER_BUILD = Duration.ofSeconds(20);
     /** Step 3/9 of the classic builder, [3/9] of BuildKit. */
     private static final Pattern DOCKER_STEP = Pattern.compile("^(?:Step |#\\d+ \\[)(\\d+)/(\\d+)[\\] ]");
 
@@ -49,17 +46,7 @@ final class Builder {
     private final boolean root;
 
     /** @param root whether this process runs as root */
-    Builder(
-            Programs programs,
-            BuildCache cache,
-            GoToolchain toolchain,
-            CondaForge condaForge,
-            DiskSpace.HostDisks disks,
-            boolean root) {
-        this(new GoCompiler(programs, cache, toolchain, condaForge, Platform.ofHost()), disks, root);
-    }
-
-    private Builder(GoCompiler compiler, DiskSpace.HostDisks disks, boolean root) {
+    Builder(GoCompiler compiler, DiskSpace.HostDisks disks, boolean root) {
         programs = compiler.programs();
         cache = compiler.cache();
         this.compiler = compiler;
@@ -221,12 +208,7 @@ final class Builder {
 
     private void conda(Recipe recipe, Progress progress) {
         Path draft = cache.draft(condaPart(recipe));
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": fetching conda-forge packages",
-                recipe.expected("conda"),
-                cache.log(recipe.name() + "-conda"))) {
+        try (var step = new LoggedStep(programs, cache, progress, recipe, "conda", "fetching conda-forge packages")) {
             compiler.condaForge().fetch(condaPackages(recipe), draft).ifPresent(error -> {
                 throw step.failure(error);
             });
@@ -246,12 +228,7 @@ final class Builder {
             return;
         }
         Path draft = cache.draft(part);
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": fetching Python packages",
-                recipe.expected("wheels"),
-                cache.log(recipe.name() + "-wheels"))) {
+        try (var step = new LoggedStep(programs, cache, progress, recipe, "wheels", "fetching Python packages")) {
             var command = new ArrayList<String>(List.of(
                     "python3",
                     "-m",
@@ -275,13 +252,7 @@ final class Builder {
     }
 
     private void assemble(Recipe recipe, Recipes base, Progress progress) {
-        Duration usual = recipe.expected("docker").isZero() ? DOCKER_BUILD : recipe.expected("docker");
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": assembling",
-                usual,
-                cache.log(recipe.name() + "-docker"))) {
+        try (var step = new LoggedStep(programs, cache, progress, recipe, "docker", "assembling")) {
             if (debian().bootstraps(recipe)) {
                 step.run(Invocation.of(
                         "docker",
@@ -338,25 +309,16 @@ final class Builder {
     /** The recipe's files; below them its binaries in bin/, Go module files in files/, packages in wheels/ and conda/, our jars in lib/. */
     private Path context(Recipe recipe) {
         Path context = cache.draft("context-" + recipe.name());
-        Path folder = recipe.folder();
+        var folder = recipe.folder().toFile();
+        var products =
+                Recipes.PRODUCTS.stream().map(name -> new File(folder, name)).toList();
         try {
-            Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes)
-                        throws IOException {
-                    if (visited.equals(folder.resolve("bin")) || visited.equals(folder.resolve("wheels"))) {
-                        return FileVisitResult.SKIP_SUBTREE;
-                    }
-                    Files.createDirectories(context.resolve(folder.relativize(visited)));
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                    Files.copy(file, context.resolve(folder.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
+            FileUtils.copyDirectory(
+                    folder,
+                    context.toFile(),
+                    file -> !products.contains(file),
+                    false,
+                    StandardCopyOption.COPY_ATTRIBUTES);
             for (GoBinary binary : recipe.go()) {
                 BuildCache.linkAll(compiler.compiled(recipe, binary), context.resolve("bin"));
             }

@@ -43,12 +43,7 @@ record DebianBase(Programs programs, BuildCache cache, boolean root) {
         } catch (IOException failed) {
             throw new Problem("the directory " + packages + " cannot be created", "Make its parent writable.", failed);
         }
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": Debian " + tree.suite(),
-                recipe.expected("debootstrap"),
-                cache.log(recipe.name() + "-debootstrap"))) {
+        try (var step = new LoggedStep(programs, cache, progress, recipe, "debootstrap", "Debian " + tree.suite())) {
             var command = new ArrayList<String>();
             if (programs.find("unshare").isPresent()) {
                 // A private mount namespace removes debootstrap's mounts even if it is killed.

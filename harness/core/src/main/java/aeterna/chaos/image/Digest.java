@@ -2,12 +2,11 @@ package aeterna.chaos.image;
 
 import aeterna.chaos.model.Problem;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Set;
@@ -34,25 +33,11 @@ final class Digest {
     /** Adds the path, executable bit and contents of every file below a directory. */
     Digest addTree(Path folder, Set<String> withoutTopLevel) {
         var files = new TreeMap<String, Path>();
-        try {
-            Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) {
-                    boolean left = visited.getParent().equals(folder)
-                            && withoutTopLevel.contains(visited.getFileName().toString());
-                    return left && !visited.equals(folder) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    boolean left = file.getParent().equals(folder)
-                            && withoutTopLevel.contains(file.getFileName().toString());
-                    if (!left) {
-                        files.put(folder.relativize(file).toString().replace('\\', '/'), file);
-                    }
-                    return FileVisitResult.CONTINUE;
-                }
-            });
+        try (var paths = Files.walk(folder)) {
+            paths.filter(path -> !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
+                    .map(folder::relativize)
+                    .filter(file -> !withoutTopLevel.contains(file.getName(0).toString()))
+                    .forEach(file -> files.put(file.toString().replace('\\', '/'), folder.resolve(file)));
             for (var file : files.entrySet()) {
                 add(file.getKey());
                 add(Files.isExecutable(file.getValue()) ? "x" : "-");
@@ -61,7 +46,7 @@ final class Digest {
                         : Files.readAllBytes(file.getValue());
                 add(content);
             }
-        } catch (IOException unreadable) {
+        } catch (IOException | UncheckedIOException unreadable) {
             throw new Problem(
                     folder + " cannot be read: " + unreadable.getMessage(),
                     "Every file of a recipe must be readable.",

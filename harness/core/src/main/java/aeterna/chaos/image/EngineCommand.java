@@ -38,7 +38,7 @@ record EngineCommand(Programs programs) {
 
     /** Podman names a registry before every image: localhost where there is none. */
     private static String shortened(String reference) {
-        return familiar(reference.startsWith(HERE) ? reference.substring(HERE.length()) : reference);
+        return ImageReference.normalized(reference.startsWith(HERE) ? reference.substring(HERE.length()) : reference);
     }
 
     /** Where the engine keeps images, if it tells: Podman's own command does not. */
@@ -112,11 +112,6 @@ record EngineCommand(Programs programs) {
         throw new Problem(
                 "Docker does not respond: " + why,
                 "Start Docker (systemctl start docker, or Docker Desktop), or run ./chaos doctor as root.");
-    }
-
-    /** The short reference, without {@code docker.io/library}. */
-    static String familiar(String reference) {
-        return ImageReference.normalized(reference);
     }
 
     /** The registry's host that an image is pulled from. */

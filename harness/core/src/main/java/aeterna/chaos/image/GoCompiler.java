@@ -75,7 +75,7 @@ record GoCompiler(
     static String sourceId(Recipe recipe, GoBinary binary) {
         Path module = binary.folder(recipe.folder());
         boolean whole = module.equals(recipe.folder().normalize());
-        var others = new HashSet<String>(Set.of("bin", "wheels"));
+        var others = new HashSet<String>(Recipes.PRODUCTS);
         if (whole) {
             others.addAll(Set.of(Recipes.FILE, "Dockerfile"));
         }
@@ -148,12 +148,8 @@ record GoCompiler(
             // The linker would discard the DWARF data anyway.
             flags.add("-gcflags=all=-dwarf=false");
         }
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": compiling " + binary.output(),
-                recipe.expected(binary.output()),
-                cache.log(recipe.name() + "-" + binary.output()))) {
+        try (var step =
+                new LoggedStep(programs, cache, progress, recipe, binary.output(), "compiling " + binary.output())) {
             var list = new ArrayList<String>(List.of("list", "-deps"));
             list.addAll(flags);
             // The packages that the compiler's cache does not hold: exactly those that go build -v will name.

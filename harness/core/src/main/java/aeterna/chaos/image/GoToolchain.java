@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +52,8 @@ public final class GoToolchain {
     public record Go(String command, String version, boolean fetched) {
         /** This Go with arguments, compiling for a platform without its C library. */
         Invocation with(Platform target, List<String> arguments) {
-            var command = new ArrayList<String>(List.of(this.command));
-            command.addAll(arguments);
             Invocation invocation = Invocation.of(command)
+                    .and(arguments)
                     .with("CGO_ENABLED", "0")
                     .with("GOOS", target.os())
                     .with("GOARCH", target.architecture());

@@ -1,5 +1,6 @@
 package aeterna.chaos.image;
 
+import aeterna.chaos.model.testbed.ImageReference;
 import java.util.Map;
 
 /**
@@ -19,7 +20,7 @@ record HubMirror(String prefix) {
     String source(String reference) {
         return prefix.isEmpty() || !EngineCommand.registryHost(reference).equals(EngineCommand.HUB)
                 ? reference
-                : prefix + EngineCommand.familiar(reference);
+                : prefix + ImageReference.normalized(reference);
     }
 
     /** The registry host to pull from. */

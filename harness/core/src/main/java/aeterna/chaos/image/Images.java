@@ -3,6 +3,7 @@ package aeterna.chaos.image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.AsyncResults;
 import aeterna.chaos.time.Retries;
@@ -11,9 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,25 +59,17 @@ public final class Images {
      * @param environment this process's variables
      */
     public static Images of(Path home, ImageMode mode, Programs programs, Map<String, String> environment) {
-        var cache = BuildCache.of(environment);
+        var compiler = GoCompiler.forHost(programs, environment);
         boolean root = "root".equals(System.getProperty("user.name"));
-        var retries = new Retries(Timekeeper.system());
-        var builder = new Builder(
-                programs,
-                cache,
-                new GoToolchain(programs, environment),
-                new CondaForge(environment, retries),
-                DiskSpace.HostDisks.ofMachine(),
-                root);
         return new Images(
                 Recipes.read(home.resolve("images")),
                 mode,
                 programs,
-                cache,
+                compiler.cache(),
                 new HttpRegistryProbe(environment),
-                builder,
+                new Builder(compiler, DiskSpace.HostDisks.ofMachine(), root),
                 HubMirror.of(environment),
-                retries);
+                new Retries(Timekeeper.system()));
     }
 
     /** A new resolver, which looks up each reference once. */
@@ -116,7 +107,7 @@ public final class Images {
     private Optional<Image> have(Recipe recipe, Set<String> there) {
         if (mode.forImage(recipe.name()) != ImageMode.OFFLINE
                 && recipe.real()
-                        .map(EngineCommand::familiar)
+                        .map(ImageReference::normalized)
                         .filter(there::contains)
                         .isPresent()) {
             return recipe.real().map(reference -> new Image(recipe.name(), Image.Flavour.REAL, reference));
@@ -136,8 +127,12 @@ public final class Images {
     public Map<String, Image> ensure(Collection<String> names, Progress progress) {
         names.forEach(recipes::get);
         Set<String> there = engineCommand.references();
-        Set<String> pulled = pull(names, there, progress);
-        there.addAll(pulled);
+        var upstream = names.stream()
+                .filter(name -> mode.forImage(name) != ImageMode.OFFLINE)
+                .flatMap(name -> recipes.get(name).real().stream())
+                .distinct()
+                .toList();
+        pullAbsent(upstream, there, progress);
         var missing = new ArrayList<String>();
         for (String name : names) {
             Recipe recipe = recipes.get(name);
@@ -174,14 +169,10 @@ public final class Images {
     public Set<String> obtain(Collection<String> references, boolean pull, Progress progress) {
         Set<String> there = engineCommand.references();
         if (pull) {
-            there.addAll(pulled(
-                    references.stream()
-                            .filter(reference -> !there.contains(EngineCommand.familiar(reference)))
-                            .toList(),
-                    progress));
+            pullAbsent(references, there, progress);
         }
         return references.stream()
-                .filter(reference -> there.contains(EngineCommand.familiar(reference)))
+                .filter(reference -> there.contains(ImageReference.normalized(reference)))
                 .collect(Collectors.toSet());
     }
 
@@ -196,14 +187,12 @@ public final class Images {
     /** Checks where upstream images are available, without pulling them. */
     public Map<String, ImageAvailability> availability(Collection<String> references) {
         Set<String> there = engineCommand.references();
-        Set<String> answering = answering(references.stream()
-                .filter(reference -> !there.contains(EngineCommand.familiar(reference)))
-                .toList());
+        Set<String> answering = answering(absent(references, there));
         return references.stream()
                 .distinct()
                 .collect(Collectors.toMap(
                         reference -> reference,
-                        reference -> there.contains(EngineCommand.familiar(reference))
+                        reference -> there.contains(ImageReference.normalized(reference))
                                 ? ImageAvailability.ENGINE
                                 : answering.contains(mirror.host(reference))
                                         ? ImageAvailability.REGISTRY
@@ -243,30 +232,21 @@ public final class Images {
         return needed.size();
     }
 
-    /** Pulls the recipes' missing upstream images, and returns their short references. */
-    private Set<String> pull(Collection<String> names, Set<String> there, Progress progress) {
-
-        var wanted = new LinkedHashSet<String>();
-        for (String name : names) {
-            recipes.get(name)
-                    .real()
-                    .filter(any -> mode.forImage(name) != ImageMode.OFFLINE)
-                    .filter(reference -> !there.contains(EngineCommand.familiar(reference)))
-                    .ifPresent(wanted::add);
-        }
-        return pulled(wanted, progress);
+    private static List<String> absent(Collection<String> references, Set<String> there) {
+        return references.stream()
+                .filter(reference -> !there.contains(ImageReference.normalized(reference)))
+                .toList();
     }
 
-    /** Pulls from the reachable registries, and returns the short references of the pulled images. */
-    private Set<String> pulled(Collection<String> wanted, Progress progress) {
+    /** Pulls the absent images from the reachable registries, and adds their short references to {@code there}. */
+    private void pullAbsent(Collection<String> references, Set<String> there, Progress progress) {
+        var wanted = absent(references, there);
         Set<String> answering = answering(wanted);
-        var pulled = new HashSet<String>();
         for (String reference : wanted) {
             if (answering.contains(mirror.host(reference))) {
-                pulled.add(retries.of(() -> pull(reference, progress)));
+                there.add(retries.of(() -> pull(reference, progress)));
             }
         }
-        return pulled;
     }
 
     /** One attempt. A failure does not fall back to a local build, because a substitute would then be tested unnoticed. */
@@ -281,6 +261,6 @@ public final class Images {
                             + "use --images offline.");
         }
 
-        return EngineCommand.familiar(reference);
+        return ImageReference.normalized(reference);
     }
 }

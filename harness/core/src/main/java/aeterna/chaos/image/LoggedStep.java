@@ -9,7 +9,6 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -44,10 +43,14 @@ final class LoggedStep implements AutoCloseable {
         void line(String line, Progress.Step step);
     }
 
-    LoggedStep(Programs programs, Progress progress, String what, Duration expected, Path log) {
+    /**
+     * @param name names the step's log, and its usual duration in the recipe
+     * @param doing such as {@code fetching jars}
+     */
+    LoggedStep(Programs programs, BuildCache cache, Progress progress, Recipe recipe, String name, String doing) {
         this.programs = programs;
-        this.what = what;
-        this.log = log;
+        what = "image " + recipe.name() + ": " + doing;
+        log = cache.log(recipe.name() + "-" + name);
         try {
             writer = new PrintWriter(Files.newBufferedWriter(log, StandardCharsets.UTF_8), true);
         } catch (IOException unwritable) {
@@ -56,7 +59,7 @@ final class LoggedStep implements AutoCloseable {
                     "Make its directory writable.",
                     unwritable);
         }
-        step = progress.begin(what, expected);
+        step = progress.begin(what, recipe.expected(name));
     }
 
     Progress.Step step() {
@@ -91,14 +94,10 @@ final class LoggedStep implements AutoCloseable {
                 }
                 logReader.line(line, step);
             });
-        } catch (Problem problem) {
+        } catch (RuntimeException ended) {
             failed = true;
-            step.failed(problem.getMessage());
-            throw problem;
-        } catch (RuntimeException interrupted) {
-            failed = true;
-            step.failed("interrupted; completed steps are cached");
-            throw interrupted;
+            step.failed(ended instanceof Problem ? ended.getMessage() : "interrupted; completed steps are cached");
+            throw ended;
         }
     }
 

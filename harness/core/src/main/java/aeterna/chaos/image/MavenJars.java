@@ -18,12 +18,7 @@ record MavenJars(Programs programs, BuildCache cache) {
             return;
         }
         var draft = cache.draft(part(recipe));
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": fetching jars",
-                recipe.expected("jars"),
-                cache.log(recipe.name() + "-jars"))) {
+        try (var step = new LoggedStep(programs, cache, progress, recipe, "jars", "fetching jars")) {
             step.run(Invocation.of(
                     "mvn",
                     "--batch-mode",

@@ -45,6 +45,8 @@ public record Recipe(
     /** The label that every image of the project carries, with the recipe's name. */
     public static final String LABEL = "aeterna.chaos/recipe";
 
+    private static final Duration DOCKER_BUILD = Duration.ofSeconds(20);
+
     public Recipe {
         go = List.copyOf(go);
         files = List.copyOf(files);
@@ -60,6 +62,6 @@ public record Recipe(
     }
 
     Duration expected(String step) {
-        return expected.getOrDefault(step, Duration.ZERO);
+        return expected.getOrDefault(step, step.equals("docker") ? DOCKER_BUILD : Duration.ZERO);
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.image;
 
 import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The image recipes of a directory, one subdirectory with an {@value #FILE} each. */
@@ -27,7 +29,7 @@ public final class Recipes {
     private static final String OFFLINE = "offline";
 
     /** Build outputs in a recipe's directory, which are not part of the recipe. */
-    private static final Set<String> PRODUCTS = Set.of("bin", "wheels");
+    static final Set<String> PRODUCTS = Set.of("bin", "wheels");
 
     private static final Pattern DURATION = Pattern.compile("(?=\\d)(\\d+m)?(\\d+s)?");
     private static final Pattern IMAGE_REFERENCE =
@@ -92,7 +94,8 @@ public final class Recipes {
         return recipes.values().stream()
                 .filter(recipe -> reference.equals(Recipe.REPOSITORY + "/" + recipe.name())
                         || recipe.real()
-                                .filter(real -> EngineCommand.familiar(real).equals(EngineCommand.familiar(reference)))
+                                .filter(real ->
+                                        ImageReference.normalized(real).equals(ImageReference.normalized(reference)))
                                 .isPresent())
                 .findFirst();
     }
@@ -101,15 +104,9 @@ public final class Recipes {
     List<Recipe> withBases(Collection<String> names) {
         var ordered = new LinkedHashMap<String, Recipe>();
         for (String name : names) {
-            var chain = new ArrayList<Recipe>();
-            for (Optional<String> next = Optional.of(name);
-                    next.isPresent();
-                    next = chain.get(chain.size() - 1).from()) {
-                chain.add(get(next.get()));
-            }
-            for (int i = chain.size() - 1; i >= 0; i--) {
-                ordered.putIfAbsent(chain.get(i).name(), chain.get(i));
-            }
+            var recipe = get(name);
+            withBases(recipe.from().stream().toList()).forEach(base -> ordered.putIfAbsent(base.name(), base));
+            ordered.putIfAbsent(name, recipe);
         }
         return List.copyOf(ordered.values());
     }
@@ -167,18 +164,13 @@ public final class Recipes {
                             "a debootstrap recipe cannot have other build steps",
                             "Remove 'from'. For hosts without debootstrap, specify both 'real' and a Dockerfile that starts from it.");
         }
-        var go = new ArrayList<GoBinary>();
-        file.find("go").ifPresent(list -> list.list().forEach(item -> go.add(goBinary(folder, item))));
-        var files = new ArrayList<ModuleFile>();
-        file.find("files").ifPresent(list -> {
-            if (go.isEmpty()) {
-                throw list.problem(
-                        "no program has a go.mod that pins the module of these files", "Add one under 'go'.");
-            }
-            list.list().forEach(item -> files.add(moduleFile(item)));
-        });
-        var wheels = new ArrayList<String>();
-        file.find("wheels").ifPresent(list -> list.list().forEach(item -> wheels.add(item.text())));
+        var go = items(file, "go", item -> goBinary(folder, item));
+        if (go.isEmpty() && file.find("files").isPresent()) {
+            throw file.get("files")
+                    .problem("no program has a go.mod that pins the module of these files", "Add one under 'go'.");
+        }
+        var files = items(file, "files", Recipes::moduleFile);
+        var wheels = items(file, "wheels", Yaml::text);
         var harness = file.find("harness").map(Recipes::programPart);
         var steps = new LinkedHashSet<String>(List.of("docker", "conda", "debootstrap", "jars", "wheels"));
         go.forEach(binary -> steps.add(binary.output()));
@@ -205,9 +197,16 @@ public final class Recipes {
                 file.find("version").map(Yaml::text),
                 harness,
                 wheels,
-                file.find("conda").map(Recipes::condaPackages).orElse(List.of()),
+                items(file, "conda", Recipes::condaPackage),
                 expected,
                 digest.hex());
+    }
+
+    /** The items of an optional list. */
+    private static <T> List<T> items(Yaml parent, String key, Function<Yaml, T> read) {
+        return parent.find(key).map(Yaml::list).orElse(List.of()).stream()
+                .map(read)
+                .toList();
     }
 
     private static String reference(Yaml value) {
@@ -224,8 +223,7 @@ public final class Recipes {
 
     private static Debootstrap debootstrap(Path folder, Yaml value) {
         value.only(Set.of("suite", "variant", "include", "exclude", "overlay"));
-        var include = new ArrayList<String>();
-        value.find("include").ifPresent(list -> list.list().forEach(item -> include.add(item.text())));
+        var include = items(value, "include", Yaml::text);
         return new Debootstrap(
                 value.get("suite").text(),
                 value.get("variant").text(),
@@ -249,17 +247,12 @@ public final class Recipes {
                 item.get("output").text(),
                 item.find("tags").map(Yaml::text).orElse(""),
                 item.find("ldflags").map(Yaml::text).orElse(""),
-                item.find("conda").map(Recipes::condaPackages).orElse(List.of()));
+                items(item, "conda", Recipes::condaPackage));
     }
 
-    private static List<CondaPackage> condaPackages(Yaml list) {
-        return list.list().stream()
-                .map(item -> {
-                    item.only(Set.of("package", "sha256"));
-                    return new CondaPackage(
-                            item.get("package").text(), item.get("sha256").text());
-                })
-                .toList();
+    private static CondaPackage condaPackage(Yaml item) {
+        item.only(Set.of("package", "sha256"));
+        return new CondaPackage(item.get("package").text(), item.get("sha256").text());
     }
 
     private static ModuleFile moduleFile(Yaml item) {

@@ -382,10 +382,12 @@ class ImagesTest {
         var cache = new BuildCache(temporary.resolve("cache"));
         var retries = new Retries(new FakeTime());
         var builder = new Builder(
-                programs,
-                cache,
-                new GoToolchain(programs, Map.of("HOME", temporary.toString())),
-                new CondaForge(condaMirror, retries),
+                new GoCompiler(
+                        programs,
+                        cache,
+                        new GoToolchain(programs, Map.of("HOME", temporary.toString())),
+                        new CondaForge(condaMirror, retries),
+                        Platform.ofHost()),
                 folder -> new DiskSpace.HostDisk("disk", freeBytes),
                 root);
         RegistryProbe registries = host -> {

@@ -49,10 +49,12 @@ class LocalNodeTest {
         var cache = new BuildCache(temporary);
         var retries = new Retries(new FakeTime());
         var builder = new Builder(
-                programs,
-                cache,
-                new GoToolchain(programs, Map.of()),
-                new CondaForge(Map.of(), retries),
+                new GoCompiler(
+                        programs,
+                        cache,
+                        new GoToolchain(programs, Map.of()),
+                        new CondaForge(Map.of(), retries),
+                        Platform.ofHost()),
                 DiskSpace.HostDisks.ofMachine(),
                 false);
         return new Images(

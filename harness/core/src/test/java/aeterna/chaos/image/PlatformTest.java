@@ -21,13 +21,7 @@ class PlatformTest {
     void eachEngineGetsItsOwnProgramsFromOneCache() {
         programs.prints("go env GOVERSION", "go1.26.8").when("go build", GoCompilerTest::made);
         var host = GoCompiler.forHost(programs, Map.of("HOME", home.toString()));
-        var builder = new Builder(
-                programs,
-                host.cache(),
-                host.toolchain(),
-                host.condaForge(),
-                folder -> new DiskSpace.HostDisk("disk", 1L << 40),
-                false);
+        var builder = new Builder(host, folder -> new DiskSpace.HostDisk("disk", 1L << 40), false);
         var recipes = Recipes.read(Path.of("images"));
 
         Map.of("amd64", "x86_64", "arm64", "aarch64").forEach((architecture, ofWheels) -> {

@@ -122,9 +122,7 @@ public record Kind(Programs programs, Function<Progress, Path> program, Path sta
                 .map(node -> KindNodes.container(testbed, node.name()))
                 .toList();
         // kind's restart policy would restart a node that a fault powered off.
-        var update = new ArrayList<>(List.of("docker", "update", "--restart=no"));
-        update.addAll(containers);
-        require(Invocation.of(update));
+        require(Invocation.of("docker", "update", "--restart=no").and(containers));
         nodes.forEach(node -> require(Invocation.of(
                 "docker", "update", "--cpu-shares=" + CpuShares.of(node), KindNodes.container(testbed, node.name()))));
         containers.parallelStream().forEach(node -> inside(node, """

@@ -7,7 +7,6 @@ import aeterna.chaos.cluster.docker.testbed.ApiServerArguments;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.testbed.Image;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -91,11 +90,7 @@ record KindSettings(TestbedRequest request, Blueprint.Materials materials, Addre
 
     /** This replaces kind's list of skipped phases, so it must repeat {@code preflight} and {@code addon/kube-proxy}. */
     private List<String> skipped() {
-        var phases = new ArrayList<>(List.of("preflight", DNS));
-        if (proxyInNode()) {
-            phases.add("addon/kube-proxy");
-        }
-        return phases;
+        return proxyInNode() ? List.of("preflight", DNS, "addon/kube-proxy") : List.of("preflight", DNS);
     }
 
     private List<Map<String, Object>> ports() {
