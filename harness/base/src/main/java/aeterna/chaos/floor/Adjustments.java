@@ -9,10 +9,10 @@ import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -93,7 +93,7 @@ final class Adjustments {
     private List<Option> receiver(Configuration now) {
         var least =
                 NodeFailureTimers.of(now.nodeTimers()).declared().most().total().plus(STILL_ROUTED);
-        var current = ClusterTimers.of(now.object(object)).receiver();
+        var current = ClusterTimers.of(now.object()).receiver();
         return current.equals(least)
                 ? List.of()
                 : List.of(patched(
@@ -105,7 +105,7 @@ final class Adjustments {
                 new Adjustment(Adjustments::nodes),
                 below(
                         now -> NodeFailureTimers.of(now.nodeTimers())
-                                .deleted(now.object(object).listAt("spec", "tolerations"))
+                                .deleted(now.object().listAt("spec", "tolerations"))
                                 .least()
                                 .total(),
                         0,
@@ -121,25 +121,20 @@ final class Adjustments {
                 .filter(container -> Probe.of(container, "readiness").isPresent())
                 .flatMap(container -> container.textAt("name").stream())
                 .findFirst();
-        return Stream.of(
-                        Optional.of(new Adjustment(now -> (isPooler || canRunTwice(written, now))
-                                        && now.object(object)
-                                                        .numberAt("spec", count)
-                                                        .orElse(1)
-                                                == 1
-                                ? List.of(patched(now, "spec: {" + count + ": 2}"))
-                                : List.of())),
-                        Optional.of(new Adjustment(Adjustments::nodes)),
-                        probed.map(name -> below(
-                                now -> ServedPods.of(now.object(object), now)
-                                        .readiness()
-                                        .map(Probe::period)
-                                        .orElse(Duration.ZERO),
-                                LEAST_PERIOD,
-                                period -> "spec: {template: {spec: {containers: [{name: " + name
-                                        + ", readinessProbe: {periodSeconds: " + period + "}}]}}}")))
-                .flatMap(Optional::stream)
-                .toList();
+        var second = new Adjustment(now -> (isPooler || canRunTwice(written, now))
+                        && now.object().numberAt("spec", count).orElse(1) == 1
+                ? List.of(patched(now, "spec: {" + count + ": 2}"))
+                : List.of());
+        var adjustments = new ArrayList<>(List.of(second, new Adjustment(Adjustments::nodes)));
+        probed.ifPresent(name -> adjustments.add(below(
+                now -> ServedPods.of(now.object(), now)
+                        .readiness()
+                        .map(Probe::period)
+                        .orElse(Duration.ZERO),
+                LEAST_PERIOD,
+                period -> "spec: {template: {spec: {containers: [{name: " + name + ", readinessProbe: {periodSeconds: "
+                        + period + "}}]}}}")));
+        return adjustments;
     }
 
     /** False if a second pod would have other data, share the files of the first, or act at the same time as an operator. */
@@ -188,7 +183,7 @@ final class Adjustments {
     }
 
     private Adjustment lower(Function<ClusterTimers, Duration> value, int least, IntFunction<String> patch) {
-        return below(now -> value.apply(ClusterTimers.of(now.object(object))), least, patch);
+        return below(now -> value.apply(ClusterTimers.of(now.object())), least, patch);
     }
 
     private Adjustment below(Function<Configuration, Duration> value, int least, IntFunction<String> patch) {
@@ -201,13 +196,13 @@ final class Adjustments {
 
     /** @param patch empty where nothing is to be changed */
     private Adjustment once(Function<ClusterTimers, String> patch) {
-        return new Adjustment(now -> Stream.of(patch.apply(ClusterTimers.of(now.object(object))))
+        return new Adjustment(now -> Stream.of(patch.apply(ClusterTimers.of(now.object())))
                 .filter(text -> !text.isEmpty())
                 .map(text -> patched(now, text))
                 .toList());
     }
 
     private Option patched(Configuration now, String patch) {
-        return new Option(object + ": " + patch, now.patched(object, Yaml.parse("patch", patch)));
+        return new Option(object + ": " + patch, now.patched(Yaml.parse("patch", patch)));
     }
 }

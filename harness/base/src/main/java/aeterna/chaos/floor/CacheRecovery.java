@@ -37,10 +37,6 @@ record CacheRecovery(ServedPods pods) implements Formula {
                 NodeFailureTimers.of(timers)));
     }
 
-    static CacheRecovery of(Yaml statefulSet, Configuration configuration) {
-        return new CacheRecovery(ServedPods.of(statefulSet, configuration));
-    }
-
     /** Whether an operator manages a workload's replication. */
     static boolean isOperated(Yaml workload) {
         return workload.listAt("spec", "template", "spec", "readinessGates").stream()

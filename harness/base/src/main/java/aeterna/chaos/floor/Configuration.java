@@ -80,23 +80,14 @@ public final class Configuration {
                 .toList();
     }
 
-    /** The object of that kind and name, such as {@code Cluster/pg}. */
-    Yaml object(String id) {
-        return objects.stream()
-                .filter(object -> KubeObjects.id(object).equals(id))
-                .findFirst()
-                .orElseThrow();
+    /** The object of a view that {@link #only} has made. */
+    Yaml object() {
+        return objects.get(0);
     }
 
-    /** The same with a strategic merge patch of one object. Only its own formula sees the change. */
-    Configuration patched(String id, Yaml patch) {
-        return new Configuration(
-                objects.stream()
-                        .map(object -> KubeObjects.id(object).equals(id) ? object.patched(patch) : object)
-                        .toList(),
-                nodeTimers,
-                archiveQueryTime,
-                related);
+    /** That view with a strategic merge patch of its object. Only its own formula sees the change. */
+    Configuration patched(Yaml patch) {
+        return only(object().patched(patch));
     }
 
     /** An object's recovery formula; empty for unsupported kinds. */
@@ -132,7 +123,7 @@ public final class Configuration {
             return QdrantRecovery.of(object, this);
         }
         return CacheRecovery.isOperated(object)
-                ? CacheRecovery.of(object, this)
+                ? new CacheRecovery(ServedPods.of(object, this))
                 : ElectingPods.of(object, ServedPods.of(object, this), this);
     }
 }

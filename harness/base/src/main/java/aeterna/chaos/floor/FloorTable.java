@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats the floors of a configuration, and the settings that would make a promised recovery time achievable. */
@@ -39,10 +40,7 @@ public final class FloorTable {
         var time = formula.after(failureMode);
         return formula.unknownTimer()
                 .map(timer -> List.of(UNKNOWN, UNKNOWN, timer))
-                .orElseGet(() -> List.of(
-                        time.least().said(),
-                        time.most().said(),
-                        time.least().longestPart().map(Floor.Part::timer).orElse("-")));
+                .orElseGet(() -> List.of(time.least().said(), time.most().said(), dominant(time.least())));
     }
 
     /** A line for each object of which it is unknown whether it can meet a limit. */
@@ -54,22 +52,15 @@ public final class FloorTable {
     }
 
     private static List<String> aligned(List<List<String>> rows) {
-        var widths = new int[HEADER.size()];
-        rows.forEach(row -> {
-            for (var column = 0; column < widths.length; column++) {
-                widths[column] = Math.max(widths[column], row.get(column).length());
-            }
-        });
+        var format = IntStream.range(0, HEADER.size())
+                .map(column -> rows.stream()
+                        .mapToInt(row -> row.get(column).length())
+                        .max()
+                        .orElseThrow())
+                .mapToObj(width -> "%-" + width + "s")
+                .collect(Collectors.joining("  "));
         return rows.stream()
-                .map(row -> {
-                    var line = new StringBuilder();
-                    for (var column = 0; column < widths.length; column++) {
-                        line.append(row.get(column))
-                                .append(" "
-                                        .repeat(widths[column] - row.get(column).length() + 2));
-                    }
-                    return line.toString().stripTrailing();
-                })
+                .map(row -> format.formatted(row.toArray()).stripTrailing())
                 .toList();
     }
 
@@ -97,10 +88,13 @@ public final class FloorTable {
     }
 
     private static String fault(Suggestion suggestion) {
+        var now = suggestion.failureMode().words() + ", " + suggestion.now().said();
         return suggestion.changes().isEmpty()
-                ? suggestion.failureMode().words() + ", " + suggestion.now().said() + " ("
-                        + suggestion.now().longestPart().map(Floor.Part::timer).orElse("-") + ")"
-                : suggestion.failureMode().words() + ", " + suggestion.now().said() + " becomes "
-                        + suggestion.then().said();
+                ? now + " (" + dominant(suggestion.now()) + ")"
+                : now + " becomes " + suggestion.then().said();
+    }
+
+    private static String dominant(Floor floor) {
+        return floor.longestPart().map(Floor.Part::timer).orElse("-");
     }
 }

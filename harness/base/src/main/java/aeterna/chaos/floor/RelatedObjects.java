@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** An index of what a workload's recovery depends on besides its own settings: Services, autoscalers, poolers and ConfigMaps. */
 final class RelatedObjects {
@@ -31,10 +30,10 @@ final class RelatedObjects {
                 case "HorizontalPodAutoscaler" ->
                     autoscalers.putIfAbsent(object.textAt("spec", "scaleTargetRef", "name"), object);
                 case "Pooler" ->
-                    poolers.compute(
+                    poolers.merge(
                             object.textAt("spec", "cluster", "name"),
-                            (cluster, others) -> (others == null ? RecoveryTime.AT_ONCE : others)
-                                    .beside(CloudNativePgRecovery.reconnected(object)));
+                            CloudNativePgRecovery.reconnected(object),
+                            RecoveryTime::beside);
                 case "ConfigMap" ->
                     object.textAt("metadata", "name")
                             .ifPresent(name -> configTexts
@@ -81,7 +80,7 @@ final class RelatedObjects {
         return pod.scalarText()
                 .lines()
                 .distinct()
-                .flatMap(this::configTexts)
+                .flatMap(name -> configTexts.getOrDefault(name, Set.of()).stream())
                 .anyMatch(text -> pattern.matcher(text).find());
     }
 
@@ -90,10 +89,5 @@ final class RelatedObjects {
         return pod.listAt("volumes").stream()
                 .flatMap(volume -> volume.textAt("persistentVolumeClaim", "claimName").stream())
                 .anyMatch(claim -> !sharedClaims.contains(claim));
-    }
-
-    /** The values of the ConfigMaps with this name. */
-    private Stream<String> configTexts(String name) {
-        return configTexts.getOrDefault(name, Set.of()).stream();
     }
 }

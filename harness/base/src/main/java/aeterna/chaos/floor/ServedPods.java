@@ -39,30 +39,24 @@ record ServedPods(
                 configuration.replicas(workload),
                 !workload.listAt("spec", "volumeClaimTemplates").isEmpty()
                         || configuration.related().tiesToNode(pod),
+                Optional.empty(),
                 configuration.nodeTimers());
     }
 
     /** CloudNativePG's poolers, whose default readiness probe is a TCP probe. */
     static ServedPods ofPooler(Yaml pooler, NodeTimers timers) {
-        var pods = of(
+        var connects = new Probe("readiness", Duration.ofSeconds(10), Duration.ofSeconds(5), 3, false);
+        return of(
                 pooler,
                 PodTemplates.spec(pooler).orElse(pooler),
                 pooler.numberAt("spec", "instances").orElse(1),
                 false,
+                Optional.of(connects),
                 timers);
-        var connects = new Probe("readiness", Duration.ofSeconds(10), Duration.ofSeconds(5), 3, false);
-        return new ServedPods(
-                pods.object,
-                pods.replicas,
-                false,
-                pods.readiness.or(() -> Optional.of(connects)),
-                pods.liveness,
-                pods.stop,
-                pods.tolerations,
-                pods.node);
     }
 
-    private static ServedPods of(Yaml object, Yaml pod, int replicas, boolean tied, NodeTimers timers) {
+    private static ServedPods of(
+            Yaml object, Yaml pod, int replicas, boolean tied, Optional<Probe> defaultReadiness, NodeTimers timers) {
         var containers = pod.listAt("containers");
         var liveness = containers.stream()
                 .filter(container -> container.has("livenessProbe"))
@@ -73,7 +67,8 @@ record ServedPods(
                 tied,
                 containers.stream()
                         .flatMap(container -> Probe.of(container, "readiness").stream())
-                        .findFirst(),
+                        .findFirst()
+                        .or(() -> defaultReadiness),
                 liveness.flatMap(container -> Probe.of(container, "liveness")),
                 liveness.flatMap(
                                 container -> Probe.seconds(container, "livenessProbe", "terminationGracePeriodSeconds"))

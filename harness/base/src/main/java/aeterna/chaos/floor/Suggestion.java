@@ -61,10 +61,7 @@ public record Suggestion(String object, FailureMode failureMode, Floor now, List
         }
 
         private RecoveryTime recovery(Configuration configuration) {
-            return configuration
-                    .formula(configuration.object(KubeObjects.id(object)))
-                    .orElseThrow()
-                    .after(failureMode);
+            return configuration.formula(configuration.object()).orElseThrow().after(failureMode);
         }
 
         /** A configuration whose worst case never recovers does not count. */
