@@ -180,9 +180,9 @@ public record Baseline(
                         scenarios.merge(series.scenario(), ScenarioBaseline.of(series), ScenarioBaseline::and));
         var conditions = histories.stream()
                 .map(history -> empty(history.began().setting()))
-                .reduce((earlier, later) -> earlier.with(later, earlier.runs, earlier.scenarios))
+                .reduce((earlier, later) -> earlier.with(later, earlier.runs, earlier.scenarios, earlier.host))
                 .orElseThrow();
-        return conditions.with(conditions, conditions.runs, scenarios).on(commonHost(histories));
+        return conditions.with(conditions, conditions.runs, scenarios, commonHost(histories));
     }
 
     /** A resumed or merged run can have several hosts. Empty if one of them is unknown. */
@@ -207,24 +207,6 @@ public record Baseline(
         return settings.size() == histories.size()
                 ? settings.get(0).conditions().host()
                 : Optional.empty();
-    }
-
-    private Baseline on(Optional<HostSpeed> speed) {
-        return new Baseline(
-                runs,
-                provider,
-                topology,
-                profile,
-                flavours,
-                nodeTimers,
-                scenarios,
-                substitutes,
-                speed,
-                shipped,
-                faultRevision,
-                ratePercent,
-                capabilities,
-                assumed);
     }
 
     private static Baseline empty(Setting setting) {
@@ -282,11 +264,15 @@ public record Baseline(
         }
         var both = new TreeMap<>(scenarios);
         other.scenarios.forEach((name, scenario) -> both.merge(name, scenario, ScenarioBaseline::and));
-        return with(other, Stream.concat(runs.stream(), other.runs.stream()).toList(), both);
+        return with(other, Stream.concat(runs.stream(), other.runs.stream()).toList(), both, host);
     }
 
-    /** A baseline of those runs and scenarios, with the known conditions of both baselines. */
-    private Baseline with(Baseline other, List<String> allRuns, SortedMap<String, ScenarioBaseline> allScenarios) {
+    /** A baseline of those runs and scenarios on that host, with the known conditions of both baselines. */
+    private Baseline with(
+            Baseline other,
+            List<String> allRuns,
+            SortedMap<String, ScenarioBaseline> allScenarios,
+            Optional<HostSpeed> speed) {
         requireSameConditions(other);
         var known = new TreeMap<>(flavours);
         known.putAll(other.flavours);
@@ -301,7 +287,7 @@ public record Baseline(
                 Stream.concat(substitutes.stream(), other.substitutes.stream())
                         .reduce((mine, others) ->
                                 Stream.concat(mine.stream(), others.stream()).toList()),
-                host,
+                speed,
                 false,
                 faultRevision,
                 ratePercent,

@@ -4,7 +4,6 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -56,9 +55,7 @@ public record PromiseRecord(String text, KeptRate trials, List<Long> measuredMs,
 
     /** Two promises that differ only in their limits have one id, and must not count as two trials. */
     PromiseRecord stricter(PromiseRecord other) {
-        return Stream.of(this, other)
-                .max(Comparator.comparingInt(promise -> promise.trials.missed()))
-                .orElseThrow();
+        return other.trials.missed() > trials.missed() ? other : this;
     }
 
     PromiseRecord and(PromiseRecord later) {
