@@ -2,7 +2,6 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
-import aeterna.chaos.model.History;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -46,7 +45,8 @@ public record FixRows(FixTrial trial) {
         if (trial.repeat().isEmpty()) {
             rows.add(Row.prose("", outcome()));
         } else {
-            rows.add(Row.prose("Before", "BROKEN: " + facts(trial.broken())));
+            rows.add(Row.prose(
+                    "Before", "BROKEN: " + ExperimentResult.of(trial.broken()).summary()));
             rows.add(Row.prose("After", trial.repeat().get().judged().verdict() + ": " + outcome()));
         }
         return rows;
@@ -101,7 +101,7 @@ public record FixRows(FixTrial trial) {
         }
         var repeat = trial.repeat().get();
         var result = ExperimentResult.of(repeat);
-        var lines = new ArrayList<>(List.of(facts(repeat)));
+        var lines = new ArrayList<>(List.of(result.summary()));
         result.explanation().cause().ifPresent(cause -> lines.add("Cause: " + Words.sentence(cause.text())));
         VerdictConditions.limits(repeat).forEach(limit -> lines.add(Words.sentence(limit)));
         if (result.verdict() == Verdict.HELD
@@ -113,9 +113,5 @@ public record FixRows(FixTrial trial) {
             lines.add("Other experiments were not repeated with this change.");
         }
         return String.join("\n", lines);
-    }
-
-    private static String facts(History history) {
-        return ExperimentResult.of(history).summary();
     }
 }

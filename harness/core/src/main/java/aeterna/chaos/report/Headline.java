@@ -3,9 +3,10 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.Series;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A run's result in one line, which is the same in every output. */
 public final class Headline {
@@ -65,8 +66,13 @@ public final class Headline {
     }
 
     private static String verdicts(List<Series> scenarios) {
-        return scenarios.stream()
-                .collect(Collectors.groupingBy(Series::verdict, TreeMap::new, Collectors.counting()))
+        return counts(scenarios.stream().map(Series::verdict).sorted().map(Verdict::toString));
+    }
+
+    /** Such as {@code 2 HELD, 1 BROKEN}, in the order in which the outcomes first occur. */
+    public static String counts(Stream<String> outcomes) {
+        return outcomes
+                .collect(Collectors.groupingBy(outcome -> outcome, LinkedHashMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .map(count -> count.getValue() + " " + count.getKey())

@@ -50,7 +50,7 @@ public final class VerdictConditions {
 
     /** Such as {@code tuned timers (stock +40 s)}; empty unless the timers played a part. */
     public static Optional<String> timersInBrief(History history) {
-        var conditions = history.began().setting().conditions();
+        var conditions = conditions(history);
         return timers(history)
                 .map(any -> conditions.nodeTimers() + " timers (stock +" + Words.of(conditions.laterDetection()) + ")");
     }
@@ -58,14 +58,12 @@ public final class VerdictConditions {
     /** The conditions of a run in which the testbed differs from production. The host and the list of components are left out. */
     public static List<String> inBrief(List<History> histories) {
         var parts = new LinkedHashSet<String>();
-        var all = histories.stream()
-                .map(history -> history.began().setting().conditions())
-                .toList();
+        var all = histories.stream().map(VerdictConditions::conditions).toList();
         all.forEach(one -> addReleaseAndRate(parts, one));
         add(parts, "context", distinct(all, one -> List.of(one.context())));
         histories.stream()
                 .filter(history -> timers(history).isPresent())
-                .map(history -> history.began().setting().conditions())
+                .map(VerdictConditions::conditions)
                 .map(one -> "stock timers add " + Words.of(one.laterDetection()) + " to node failure detection and "
                         + Words.of(one.laterEviction()) + " to eviction")
                 .findFirst()
@@ -108,7 +106,7 @@ public final class VerdictConditions {
 
     /** Empty unless nodes were hit: node timers play no part when only pods fail. */
     private static Optional<String> timers(History history) {
-        var conditions = history.began().setting().conditions();
+        var conditions = conditions(history);
         var nodesHit = history.injection()
                 .map(act -> act.planned().hit())
                 .filter(hit -> !hit.nodes().isEmpty() || !hit.zones().isEmpty())
@@ -169,7 +167,7 @@ public final class VerdictConditions {
     /** One sentence on the release that a run of the built-in stack tested; empty for a custom stack. */
     public static Optional<String> release(List<History> histories) {
         return histories.stream()
-                .map(history -> history.began().setting().conditions().release())
+                .map(history -> conditions(history).release())
                 .filter(release -> !release.product().isEmpty())
                 .map(release -> release.title().orElse("No " + release.product() + " release") + " was tested.")
                 .distinct()
@@ -179,22 +177,20 @@ public final class VerdictConditions {
     /** The abbreviated ids of a run's images, by reference. */
     public static Map<String, Set<String>> images(List<History> histories) {
         var images = new TreeMap<String, Set<String>>();
-        histories.forEach(history -> history.began()
-                .setting()
-                .conditions()
+        histories.forEach(history -> conditions(history)
                 .images()
                 .forEach((reference, id) -> images.computeIfAbsent(reference, any -> new TreeSet<>())
                         .add(ImageIds.abbreviated(id))));
         return images;
     }
 
+    private static ExperimentConditions conditions(History history) {
+        return history.began().setting().conditions();
+    }
+
     private static Map<String, List<String>> flavours(Setting setting) {
-        var byFlavour = new TreeMap<String, List<String>>();
-        setting.flavours()
-                .forEach((component, flavour) -> byFlavour
-                        .computeIfAbsent(flavour, any -> new ArrayList<>())
-                        .add(component));
-        return byFlavour;
+        return setting.flavours().keySet().stream()
+                .collect(Collectors.groupingBy(setting.flavours()::get, TreeMap::new, Collectors.toList()));
     }
 
     private static Stream<String> mixedBuilds(List<History> histories) {

@@ -1,5 +1,8 @@
 package aeterna.chaos.report.output;
 
+import static io.qameta.allure.util.ResultsUtils.createLabel;
+import static io.qameta.allure.util.ResultsUtils.createParameter;
+
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
@@ -14,7 +17,6 @@ import aeterna.chaos.report.VerdictConditions;
 import io.qameta.allure.AllureResultsWriter;
 import io.qameta.allure.FileSystemResultsWriter;
 import io.qameta.allure.model.Attachment;
-import io.qameta.allure.model.Label;
 import io.qameta.allure.model.Parameter;
 import io.qameta.allure.model.Stage;
 import io.qameta.allure.model.Status;
@@ -70,7 +72,7 @@ record AllureResults(Report report) {
                 .setUuid(id)
                 .setHistoryId(id(line))
                 .setName("every shard is complete")
-                .setLabels(List.of(label("suite", "shards"), label("framework", "aeterna-chaos")))
+                .setLabels(List.of(createLabel("suite", "shards"), createLabel("framework", "aeterna-chaos")))
                 .setStage(Stage.FINISHED)
                 .setStatus(status(Verdict.VOID))
                 .setStatusDetails(new StatusDetails().setMessage(line));
@@ -130,9 +132,9 @@ record AllureResults(Report report) {
                 .setDescription("Fault: " + began.fault() + "\n\nExpected: " + setting.expected() + "\n\nConditions: "
                         + VerdictConditions.of(setting))
                 .setLabels(List.of(
-                        label("suite", scenario.replaceFirst("\\..*", "")),
-                        label("framework", "aeterna-chaos"),
-                        label("language", "java")))
+                        createLabel("suite", scenario.replaceFirst("\\..*", "")),
+                        createLabel("framework", "aeterna-chaos"),
+                        createLabel("language", "java")))
                 .setParameters(parameters(setting))
                 .setStage(Stage.FINISHED)
                 .setStatus(status(judged.verdict()))
@@ -149,13 +151,14 @@ record AllureResults(Report report) {
         var parameters = new ArrayList<Parameter>();
         var scenario = setting.scenario();
         if (scenario.endsWith("]")) {
-            parameters.add(parameter("case", scenario.substring(scenario.indexOf('[') + 1, scenario.length() - 1)));
+            parameters.add(
+                    createParameter("case", scenario.substring(scenario.indexOf('[') + 1, scenario.length() - 1)));
         }
-        parameters.add(parameter("trial", trial(setting)));
-        parameters.add(parameter("provider", setting.provider()));
-        parameters.add(parameter("topology", setting.topology()));
-        parameters.add(parameter("profile", setting.profile()));
-        parameters.add(parameter("seed", String.valueOf(setting.seed())).setExcluded(true));
+        parameters.add(createParameter("trial", trial(setting)));
+        parameters.add(createParameter("provider", setting.provider()));
+        parameters.add(createParameter("topology", setting.topology()));
+        parameters.add(createParameter("profile", setting.profile()));
+        parameters.add(createParameter("seed", setting.seed()).setExcluded(true));
         return parameters;
     }
 
@@ -170,7 +173,7 @@ record AllureResults(Report report) {
         var steps = new ArrayList<StepResult>();
         for (var i = 0; i < phases.size(); i++) {
             var from = phases.get(i).at();
-            var to = i + 1 < phases.size() ? phases.get(i + 1).at() : Math.max(from, history.lastTimestamp());
+            var to = i + 1 < phases.size() ? phases.get(i + 1).at() : history.lastTimestamp();
             var phase = phases.get(i).phase();
             var voided = voids.stream()
                     .filter(entry -> entry.at() >= from && entry.at() <= to)
@@ -237,14 +240,6 @@ record AllureResults(Report report) {
 
     private static Attachment attachment(String name, String source, String type) {
         return new Attachment().setName(name).setSource(source).setType(type);
-    }
-
-    private static Label label(String name, String value) {
-        return new Label().setName(name).setValue(value);
-    }
-
-    private static Parameter parameter(String name, String value) {
-        return new Parameter().setName(name).setValue(value);
     }
 
     private static Status status(Verdict verdict) {

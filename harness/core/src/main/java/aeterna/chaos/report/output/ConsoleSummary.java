@@ -17,11 +17,8 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The last line of a run on the console, such as {@code 1 HELD, 1 BROKEN in 2 min. Report: reports/latest/report.html}. */
 public final class ConsoleSummary {
@@ -31,22 +28,18 @@ public final class ConsoleSummary {
     public static List<String> of(Report report, TextLayout layout, Path directory) {
         var sentences = new ArrayList<String>();
         var took = TimeSpent.of(report.histories()).total();
-        var repeats = report.series().stream()
+        var repeats = Headline.counts(report.series().stream()
                 .flatMap(series -> FixTrial.read(report, series).stream())
                 .filter(trial -> trial.stage() != FixTrial.FixStage.NO_PATCH)
-                .collect(Collectors.groupingBy(
-                        trial -> trial.repeat()
-                                .map(history -> history.judged().verdict().toString())
-                                .orElse("not tested"),
-                        TreeMap::new,
-                        Collectors.counting()));
+                .map(trial -> trial.repeat()
+                        .map(history -> history.judged().verdict().toString())
+                        .orElse("not tested"))
+                .sorted());
         // The histories lack the time that trying the fixes took.
         sentences.add((report.complete() ? "" : "Incomplete: ") + counts(report.series())
                 + (took.isZero() || !repeats.isEmpty() ? "" : " in " + DurationText.of(rounded(took))) + ".");
         if (!repeats.isEmpty()) {
-            sentences.add(repeats.entrySet().stream()
-                    .map(count -> count.getValue() + " " + count.getKey())
-                    .collect(Collectors.joining(", ", "With the fix: ", ".")));
+            sentences.add("With the fix: " + repeats + ".");
         }
         if (!report.context().knownIssues().isEmpty()) {
             sentences.add(Headline.openIssues(report.context().knownIssues().size()) + ".");
@@ -87,13 +80,9 @@ public final class ConsoleSummary {
     }
 
     private static String counts(List<Series> all) {
-        return all.stream()
+        return Headline.counts(all.stream()
                 .sorted(Comparator.comparing(Series::verdict).thenComparing(ConsoleSummary::outcome))
-                .collect(Collectors.groupingBy(ConsoleSummary::outcome, LinkedHashMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .map(count -> count.getValue() + " " + count.getKey())
-                .collect(Collectors.joining(", "));
+                .map(ConsoleSummary::outcome));
     }
 
     private static String outcome(Series series) {

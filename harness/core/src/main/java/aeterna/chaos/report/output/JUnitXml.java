@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -22,6 +23,9 @@ import javax.xml.stream.XMLStreamWriter;
  * flaky error. No test is marked as skipped, because CI systems show skipped tests as green.
  */
 public final class JUnitXml {
+    private static final Pattern FORBIDDEN =
+            Pattern.compile("[^\\t\\n\\r\\x{20}-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
+
     private final List<History> histories;
     private final List<Series> scenarios;
     private final List<Problem> damage;
@@ -172,16 +176,6 @@ public final class JUnitXml {
 
     /** Replaces characters that XML forbids, which can occur in logs. */
     private static String legal(String text) {
-        return text.codePoints()
-                .map(c -> c == '\t'
-                                || c == '\n'
-                                || c == '\r'
-                                || (c >= 0x20 && c <= 0xD7FF)
-                                || (c >= 0xE000 && c <= 0xFFFD)
-                                || c >= 0x10000
-                        ? c
-                        : 0xFFFD)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        return FORBIDDEN.matcher(text).replaceAll("\uFFFD");
     }
 }

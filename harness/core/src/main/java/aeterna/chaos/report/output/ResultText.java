@@ -11,6 +11,7 @@ import aeterna.chaos.report.Measure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 
@@ -71,10 +72,8 @@ public record ResultText(TextLayout layout, boolean verbose) {
     }
 
     private static String facts(List<Measure> measures, List<String> tags) {
-        return TextLayout.printable(String.join(
-                DOT,
-                Stream.concat(measures.stream().map(Measure::text), tags.stream())
-                        .toList()));
+        return TextLayout.printable(Stream.concat(measures.stream().map(Measure::text), tags.stream())
+                .collect(Collectors.joining(DOT)));
     }
 
     private String verdict(ExperimentResult result) {

@@ -148,7 +148,7 @@ record ExperimentSection(Report report, Detail detail, Html page) {
         page.row("th", List.of("Seconds", "Source", "Object", "Event")).raw("</thead><tbody>\n");
         TimelineEvent.atMost(detail.rows(), events).forEach(event -> {
             page.raw("<tr class=\"" + event.mark().toString().toLowerCase(Locale.ROOT) + "\">");
-            page.element("td", "class=\"n\"", relative(event.at() - zero));
+            page.element("td", "class=\"n\"", signed(BigDecimal.valueOf(event.at() - zero, 9)));
             page.element("td", "", event.source()).element("td", "", Html.shorten(event.subject(), 150));
             page.element("td", "", Html.shorten(event.what(), WORDS)).raw("</tr>\n");
         });
@@ -160,11 +160,10 @@ record ExperimentSection(Report report, Detail detail, Html page) {
     }
 
     private void phases(History history) {
-        var last = history.lastTimestamp();
         page.raw("<details><summary>").text("Phases and their durations");
         page.raw("</summary><div class=\"wide\"><table class=\"phases\"><thead>");
         page.row("th", List.of("Phase", "Start (s)", "Duration")).raw("</thead><tbody>\n");
-        for (var phase : Timeline.phases(history, Timeline.zero(history), last)) {
+        for (var phase : Timeline.phases(history)) {
             page.raw("<tr>").element("td", "", phase.text());
             page.element("td", "class=\"n\"", signed(BigDecimal.valueOf(phase.from())));
             var took = BigDecimal.valueOf(phase.to()).subtract(BigDecimal.valueOf(phase.from()));
@@ -172,10 +171,6 @@ record ExperimentSection(Report report, Detail detail, Html page) {
                     .raw("</tr>\n");
         }
         page.raw("</tbody></table></div></details>\n");
-    }
-
-    private static String relative(long nanos) {
-        return signed(BigDecimal.valueOf(nanos, 9));
     }
 
     private static String signed(BigDecimal seconds) {

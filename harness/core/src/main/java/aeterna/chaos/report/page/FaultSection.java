@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The fault of an experiment: its targets, injection time, witness and floor. */
 record FaultSection(Html page) {
@@ -113,8 +114,6 @@ record FaultSection(Html page) {
         return promises.isEmpty()
                 ? ""
                 : ". These promises cannot be met with the configured timers: "
-                        + String.join(
-                                ", ",
-                                promises.stream().map(history::promiseLabel).toList());
+                        + promises.stream().map(history::promiseLabel).collect(Collectors.joining(", "));
     }
 }

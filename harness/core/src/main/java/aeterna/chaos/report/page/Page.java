@@ -102,10 +102,7 @@ public final class Page {
         page.raw("</main>\n<footer>").text("Generated from ").raw("<a href=\"history.jsonl\">history.jsonl</a>");
         page.text(". Run ")
                 .raw("<code>")
-                .text(report.histories().stream()
-                        .findFirst()
-                        .map(first -> SuggestedCommands.ofRun(first.began().setting()))
-                        .orElseGet(() -> SuggestedCommands.ofProcess(List.of()))
+                .text(SuggestedCommands.ofRun(histories.get(0).began().setting())
                         .complete(
                                 "./chaos report " + Shell.quote(report.folder().name())))
                 .raw("</code>");
@@ -162,25 +159,13 @@ public final class Page {
                 .forEach(ids -> fact("Deployed", String.join(", ", ids)));
         page.raw("</dl>\n<p class=\"flavours\">");
         var flavours = Summary.flavours(histories);
-        var standIns = components(flavours, "offline");
-        var real = components(flavours, "real");
-        if (!standIns.isEmpty()) {
-            page.raw("<strong>Locally built images</strong> (flavour offline): ")
-                    .text(standIns)
-                    .raw(". ");
-        }
         var substitutes = histories.stream()
                 .flatMap(history -> history.began().setting().conditions().substitutes().stream())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        if (!substitutes.isEmpty()) {
-            page.raw("<strong>Substitutes</strong> (written for this project): ")
-                    .text(substitutes)
-                    .raw(". ");
-        }
-        if (!real.isEmpty()) {
-            page.raw("<strong>Upstream images</strong>: ").text(real).raw(". ");
-        }
+        origin("<strong>Locally built images</strong> (flavour offline)", components(flavours, "offline"));
+        origin("<strong>Substitutes</strong> (written for this project)", substitutes);
+        origin("<strong>Upstream images</strong>", components(flavours, "real"));
         page.raw("</p>\n</header>\n");
         var images = VerdictConditions.images(histories);
         if (!images.isEmpty()) {
@@ -192,6 +177,12 @@ public final class Page {
 
     private void fact(String term, String description) {
         page.raw("<div>").entry(term, description).raw("</div>");
+    }
+
+    private void origin(String markup, String names) {
+        if (!names.isEmpty()) {
+            page.raw(markup + ": ").text(names).raw(". ");
+        }
     }
 
     private static String components(Map<String, String> flavours, String flavour) {

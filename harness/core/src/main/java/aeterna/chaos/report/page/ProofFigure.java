@@ -93,7 +93,8 @@ record ProofFigure(Html page) {
         return Html.shorten(op.origin(), 48);
     }
 
-    private static String at(int x, int y) {
+    /** The position attributes of an SVG element. */
+    static String at(int x, int y) {
         return "x=\"" + x + "\" y=\"" + y + "\"";
     }
 

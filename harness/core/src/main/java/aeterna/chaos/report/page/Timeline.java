@@ -15,12 +15,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -98,11 +101,10 @@ record Timeline(
             return Optional.empty();
         }
         var zero = zero(history);
-        var last = history.all(Entry.Timed.class).mapToLong(Entry::at).max().orElse(zero);
         var start =
                 history.all(Entry.ClientBegan.class).mapToLong(Entry::at).min().orElse(zero);
         // Excludes the cleanup, which can be long and has no requests.
-        var end = history.began(Phase.EVIDENCE).orElse(last);
+        var end = history.began(Phase.EVIDENCE).orElse(history.lastTimestamp());
         var from = seconds(start - zero);
         var to = Math.max(seconds(end - zero), from + 1);
         var slots = Math.max(FEWEST_SLOTS, most);
@@ -122,7 +124,7 @@ record Timeline(
                 to,
                 Math.max(from, Math.min(baseline, -Math.max(5, to / 5))),
                 slot,
-                phases(history, zero, last),
+                phases(history),
                 fault(history, zero, end),
                 windows,
                 clients.stream()
@@ -176,13 +178,12 @@ record Timeline(
     }
 
     /** Each step with its beginning and its end. */
-    static List<NamedSpan> phases(History history, long zero, long last) {
+    static List<NamedSpan> phases(History history) {
+        var zero = zero(history);
         var began = history.all(Entry.PhaseBegan.class).toList();
         var spans = new ArrayList<NamedSpan>();
         for (var i = 0; i < began.size(); i++) {
-            var next = i + 1 < began.size()
-                    ? began.get(i + 1).at()
-                    : Math.max(last, began.get(i).at());
+            var next = i + 1 < began.size() ? began.get(i + 1).at() : history.lastTimestamp();
             var phase = began.get(i).phase();
             spans.add(new NamedSpan(
                     seconds(began.get(i).at() - zero),
@@ -211,64 +212,50 @@ record Timeline(
     }
 
     private static ClientLane lane(History history, Client client, long zero, double from, double to, double slot) {
-        var slots = (int) Math.ceil((to - from) / slot) + 1;
-        var ok = new Integer[slots];
-        Arrays.fill(ok, 0);
-        Map<Integer, List<Double>> latencies = new LinkedHashMap<>();
-        Map<Integer, Bad> bad = new LinkedHashMap<>();
+        var slots = Stream.generate(ArrayList<Op>::new)
+                .limit((int) Math.ceil((to - from) / slot) + 1)
+                .toList();
         for (var op : history.ops(client)) {
             var due = seconds(op.scheduled() - zero);
-            if (due < from || due > to) {
-                continue;
-            }
-            var index = (int) ((due - from) / slot);
-            // Measured from the scheduled time, because queueing is part of the latency that a user sees.
-            var latency = Math.max(0, op.ended() - op.scheduled()) / 1e6;
-            if (op.ok()) {
-                ok[index]++;
-                latencies.computeIfAbsent(index, key -> new ArrayList<>()).add(latency);
-            } else {
-                bad.computeIfAbsent(index, key -> new Bad()).add(op.outcome(), latency);
+            if (due >= from && due <= to) {
+                slots.get((int) ((due - from) / slot)).add(op);
             }
         }
-        var median = new Double[slots];
-        var slowest = new Double[slots];
-        latencies.forEach((index, values) -> {
-            values.sort(null);
-            median[index] = digits(values.get(values.size() / 2));
-            slowest[index] = digits(values.get(values.size() - 1));
-        });
+        var ok = slots.stream().map(ops -> latencies(ops, Op::ok)).toList();
         return new ClientLane(
                 client.name(),
                 outages(history, client, zero),
-                Arrays.asList(ok),
-                Arrays.asList(median),
-                Arrays.asList(slowest),
-                bad.entrySet().stream()
-                        .map(entry -> entry.getValue().row(entry.getKey()))
+                ok.stream().map(List::size).toList(),
+                ok.stream()
+                        .map(times -> times.isEmpty() ? null : times.get(times.size() / 2))
+                        .toList(),
+                ok.stream()
+                        .map(times -> times.isEmpty() ? null : Collections.max(times))
+                        .toList(),
+                IntStream.range(0, slots.size())
+                        .filter(index -> !slots.get(index).stream().allMatch(Op::ok))
+                        .mapToObj(index -> bad(index, slots.get(index)))
                         .toList());
     }
 
-    /** The requests of one slot that were not OK. */
-    private static final class Bad {
-        private int fail;
-        private int unknown;
-        private int shed;
-        private double slowest;
+    /** Sorted, in milliseconds. Measured from the scheduled time, because queueing is part of the latency that a user sees. */
+    private static List<Double> latencies(List<Op> ops, Predicate<Op> which) {
+        return ops.stream()
+                .filter(which)
+                .map(op -> digits((op.ended() - op.scheduled()) / 1e6))
+                .sorted()
+                .toList();
+    }
 
-        void add(Op.Outcome outcome, double latency) {
-            switch (outcome) {
-                case OK -> throw new IllegalArgumentException("an OK request is not bad");
-                case FAIL -> fail++;
-                case UNKNOWN -> unknown++;
-                case SHED -> shed++;
-            }
-            slowest = Math.max(slowest, latency);
-        }
-
-        List<Number> row(int slot) {
-            return List.of(slot, fail, unknown, shed, digits(slowest));
-        }
+    /** Describes the requests of one slot that were not OK. */
+    private static List<Number> bad(int slot, List<Op> ops) {
+        var outcomes = ops.stream().map(Op::outcome).toList();
+        return List.of(
+                slot,
+                Collections.frequency(outcomes, Op.Outcome.FAIL),
+                Collections.frequency(outcomes, Op.Outcome.UNKNOWN),
+                Collections.frequency(outcomes, Op.Outcome.SHED),
+                Collections.max(latencies(ops, op -> !op.ok())));
     }
 
     private static List<OutageBar> outages(History history, Client client, long zero) {

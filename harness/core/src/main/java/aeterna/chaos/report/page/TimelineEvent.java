@@ -129,40 +129,39 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
         var events = new ArrayList<TimelineEvent>();
         var last = new HashMap<Integer, Observation.Extent>();
         history.all(StepEvent.class).forEach(event -> {
-            var step = "step " + event.step();
             if (event instanceof StepEvent.StepBegan began) {
-                events.add(new TimelineEvent(
-                        event.at(),
+                events.add(step(
+                        event,
                         EventMark.ACT,
-                        "fault",
-                        step,
                         began.fault() + ": "
                                 + FaultSection.words(began.planned().hit())));
             } else if (event instanceof StepEvent.StepRemoved) {
-                events.add(new TimelineEvent(event.at(), EventMark.ACT, "fault", step, "removed"));
+                events.add(step(event, EventMark.ACT, "removed"));
             } else if (event instanceof StepEvent.StepSkipped skipped) {
-                events.add(new TimelineEvent(event.at(), EventMark.WARNING, "fault", step, skipped.because()));
+                events.add(step(event, EventMark.WARNING, skipped.because()));
             } else if (event instanceof StepEvent.StepWaited waited) {
-                events.add(new TimelineEvent(
-                        event.at(),
+                events.add(step(
+                        event,
                         EventMark.RUNNER,
-                        "fault",
-                        step,
                         (waited.happened() ? "saw " : "stopped waiting for ") + waited.event()));
             } else if (event instanceof StepEvent.StepMissed missed) {
-                events.add(new TimelineEvent(event.at(), EventMark.WARNING, "fault", step, missed.because()));
-            } else if (event instanceof StepEvent.StepSighted look
-                    && last.put(event.step(), look.sighting().ofTargets())
-                            != look.sighting().ofTargets()) {
-                events.add(new TimelineEvent(
-                        event.at(),
-                        EventMark.RUNNER,
-                        "witness",
-                        step,
-                        look.sighting().ofTargets() + ": " + look.sighting().what()));
+                events.add(step(event, EventMark.WARNING, missed.because()));
+            } else if (event instanceof StepEvent.StepSighted look) {
+                var extent = look.sighting().ofTargets();
+                if (last.put(event.step(), extent) != extent) {
+                    events.add(step(
+                            event,
+                            EventMark.RUNNER,
+                            extent + ": " + look.sighting().what()));
+                }
             }
         });
         return events;
+    }
+
+    private static TimelineEvent step(StepEvent event, EventMark mark, String what) {
+        var source = event instanceof StepEvent.StepSighted ? "witness" : "fault";
+        return new TimelineEvent(event.at(), mark, source, "step " + event.step(), what);
     }
 
     /** The first result of each custom check, and each change of its verdict. */
@@ -214,21 +213,17 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             }
             return;
         }
+        var mark = pod.ready() ? EventMark.READY : EventMark.UNREADY;
+        var state = pod.ready() ? "Ready" : "not Ready";
         if (before == null || !before.uid().equals(pod.uid())) {
-            events.add(pod(
-                    pod,
-                    pod.ready() ? EventMark.READY : EventMark.UNREADY,
-                    "created" + where + (pod.ready() ? ", Ready" : ", not Ready")));
+            events.add(pod(pod, mark, "created" + where + ", " + state));
             return;
         }
         if (pod.restarts() > before.restarts()) {
             events.add(pod(pod, EventMark.UNREADY, "container restarted, restart count " + pod.restarts()));
         }
         if (pod.ready() != before.ready()) {
-            events.add(pod(
-                    pod,
-                    pod.ready() ? EventMark.READY : EventMark.UNREADY,
-                    (pod.ready() ? "Ready" : "not Ready") + where));
+            events.add(pod(pod, mark, state + where));
         } else if (!pod.node().equals(before.node())) {
             events.add(pod(pod, EventMark.OTHER, "scheduled" + where));
         }

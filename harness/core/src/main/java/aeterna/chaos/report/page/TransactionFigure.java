@@ -1,5 +1,7 @@
 package aeterna.chaos.report.page;
 
+import static aeterna.chaos.report.page.ProofFigure.at;
+
 import aeterna.chaos.format.Html;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -101,9 +103,5 @@ record TransactionFigure(Html page) {
                         Stream.of(heading),
                         transaction.actions().stream().map(action -> Html.shorten(action, LONGEST_LINE)))
                 .toList();
-    }
-
-    private static String at(int x, int y) {
-        return "x=\"" + x + "\" y=\"" + y + "\"";
     }
 }
