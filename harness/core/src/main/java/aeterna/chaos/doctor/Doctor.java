@@ -12,20 +12,24 @@ import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.process.ProxyVariables;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the host's prerequisites without changing anything. */
-public final class Doctor {
+/**
+ * Checks the host's prerequisites without changing anything.
+ *
+ * @param ports what testbeds publish on the loopback address
+ * @param unbuilt the images that still need building; called only if a build tool is missing
+ */
+public record Doctor(
+        Host host, GoToolchain toolchain, Recipes recipes, SortedSet<Integer> ports, Supplier<List<Recipe>> unbuilt) {
     /** Seven kubelets and container runtimes share the limit of one kernel. */
     static final long INOTIFY_INSTANCES = 8192;
 
@@ -33,33 +37,9 @@ public final class Doctor {
     /** The prefix of the harness's labels. */
     private static final String OUR_LABELS = "aeterna.chaos/";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final String ENGINE_SOCKET = "/var/run/docker.sock";
     private static final List<String> ENGINE_PACKAGES = List.of("docker.io", "containerd", "runc", "iptables");
     private static final Pattern MAVEN_VERSION = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)\\.(\\d+)");
-
-    private final Host host;
-    private final GoToolchain toolchain;
-    private final Recipes recipes;
-    private final SortedSet<Integer> ports;
-    private final Supplier<List<Recipe>> unbuilt;
-
-    /**
-     * @param ports what testbeds publish on the loopback address
-     * @param unbuilt the images that still need building; called only if a build tool is missing
-     */
-    public Doctor(
-            Host host,
-            GoToolchain toolchain,
-            Recipes recipes,
-            SortedSet<Integer> ports,
-            Supplier<List<Recipe>> unbuilt) {
-        this.unbuilt = unbuilt;
-        this.host = host;
-        this.toolchain = toolchain;
-        this.recipes = recipes;
-        this.ports = new TreeSet<>(ports);
-    }
 
     /** A quick check for the required tools that starts no process. If it fails, {@link #examine} gives the details. */
     public boolean seesTools() {
@@ -88,7 +68,9 @@ public final class Doctor {
         diagnoses.add(docker(engine.isPresent() || which.named()));
         diagnoses.add(which.diagnosis(engine));
         proxies().ifPresent(diagnoses::add);
-        diagnoses.addAll(new EngineSettings(host, engine.isPresent(), which.here()).diagnoses());
+        if (which.here()) {
+            diagnoses.addAll(new EngineSettings(host, engine.isPresent()).diagnoses());
+        }
         diagnoses.add(debootstrap());
         if (recipes.names().stream()
                 .map(recipes::get)
@@ -107,7 +89,7 @@ public final class Doctor {
             diagnoses.addAll(ResourceCheck.ofEngine(new EngineProbe(host.programs(), recipes)));
         }
         if (which.here()) {
-            diagnoses.add(ports(engine.isPresent()));
+            diagnoses.add(freePorts(engine.isPresent()));
         }
         return diagnoses;
     }
@@ -122,7 +104,7 @@ public final class Doctor {
             answer = host.programs()
                     .capture(Invocation.of("mvn", "-B", "-version")
                             .in(host.root())
-                            .atMost(TIMEOUT));
+                            .atMost(Host.TIMEOUT));
         } catch (Problem slow) {
             // Maven may time out on a busy host. The other checks still run.
             return Diagnosis.warning("Maven", slow.getMessage(), slow.remedy());
@@ -170,7 +152,8 @@ public final class Doctor {
         return missing.isEmpty()
                 ? Diagnosis.ok(
                         "Docker",
-                        docker("version", "--format", "{{.Client.Version}}").out())
+                        host.docker("version", "--format", "{{.Client.Version}}")
+                                .out())
                 : Diagnosis.missing("Docker", "no " + String.join(", no ", missing), "Install Docker.")
                         .fixedBy(new AutoFix.Packages(ENGINE_PACKAGES));
     }
@@ -183,7 +166,7 @@ public final class Doctor {
         if (host.programs().find("docker").isEmpty()) {
             return Optional.empty();
         }
-        Output answer = docker("version", "--format", "{{.Server.Version}}");
+        Output answer = host.docker("version", "--format", "{{.Server.Version}}");
         return answer.ok() ? Optional.of(answer.out()) : Optional.empty();
     }
 
@@ -232,7 +215,7 @@ public final class Doctor {
         boolean there = host.programs().find("python3").isPresent()
                 && host.programs()
                         .capture(Invocation.of("python3", "-m", "pip", "--version")
-                                .atMost(TIMEOUT))
+                                .atMost(Host.TIMEOUT))
                         .ok();
         return there
                 ? Diagnosis.ok("pip", "installed")
@@ -275,13 +258,11 @@ public final class Doctor {
                         .fixedBy(new AutoFix.KernelSetting(setting, enough));
     }
 
-    private Diagnosis ports(boolean engine) {
-        var taken = new ArrayList<String>();
-        for (int port : ports) {
-            if (!host.portFree(port) && !(engine && publishedByUs(port))) {
-                taken.add(Integer.toString(port));
-            }
-        }
+    private Diagnosis freePorts(boolean engine) {
+        var taken = ports.stream()
+                .filter(port -> !host.portFree(port) && !(engine && publishedByUs(port)))
+                .map(String::valueOf)
+                .toList();
         String all = String.join(", ", ports.stream().map(String::valueOf).toList());
         return taken.isEmpty()
                 ? Diagnosis.ok("ports", all + " are free or used by a testbed")
@@ -292,13 +273,8 @@ public final class Doctor {
     }
 
     private boolean publishedByUs(int port) {
-        return docker("ps", "--filter", "publish=" + port, "--format", "{{.Image}} {{.Labels}}")
+        return host.docker("ps", "--filter", "publish=" + port, "--format", "{{.Image}} {{.Labels}}")
                 .out()
                 .contains(OUR_LABELS);
-    }
-
-    private Output docker(String... arguments) {
-        return host.programs()
-                .capture(Invocation.of("docker").and(List.of(arguments)).atMost(TIMEOUT));
     }
 }

@@ -68,11 +68,7 @@ public record EngineProbe(Programs programs, Recipes recipes) {
 
     /** Empty if the daemon does not respond. */
     Optional<EngineMachine> machine() {
-        return Optional.of(docker("info", "--format", "{{.NCPU}} {{.Name}} {{.KernelVersion}}")
-                        .out()
-                        .strip())
-                .filter(text -> text.matches("[1-9]\\d* \\S+ .+"))
-                .map(text -> text.split(" ", 3))
+        return info("{{.NCPU}} {{.Name}} {{.KernelVersion}}", "[1-9]\\d* \\S+ .+")
                 .map(words -> new EngineMachine(Integer.parseInt(words[0]), words[1], words[2]));
     }
 
@@ -117,13 +113,15 @@ public record EngineProbe(Programs programs, Recipes recipes) {
     /** What Docker reports without a container. */
     Optional<EngineResources> totals() {
         // A daemon that does not respond gives zeros.
-        return Optional.of(docker("info", "--format", "{{.NCPU}} {{.MemTotal}}")
-                        .out()
-                        .strip())
-                .filter(text -> text.matches("[1-9]\\d* [1-9]\\d*"))
-                .map(text -> text.split(" ", -1))
+        return info("{{.NCPU}} {{.MemTotal}}", "[1-9]\\d* [1-9]\\d*")
                 .map(totals -> new EngineResources(
                         Integer.parseInt(totals[0]), Long.parseLong(totals[1]) / GIB, OptionalDouble.empty()));
+    }
+
+    /** Up to three fields of {@code docker info}; empty unless its output matches the pattern. */
+    private Optional<String[]> info(String format, String pattern) {
+        var text = docker("info", "--format", format).out().strip();
+        return text.matches(pattern) ? Optional.of(text.split(" ", 3)) : Optional.empty();
     }
 
     private Optional<Yaml> measure(Duration watched) {

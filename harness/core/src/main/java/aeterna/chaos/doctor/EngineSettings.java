@@ -1,25 +1,18 @@
 package aeterna.chaos.doctor;
 
 import aeterna.chaos.doctor.Diagnosis.AutoFix;
-import aeterna.chaos.process.Invocation;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 
 /**
- * Checks the container runtime settings that affect testbeds.
+ * Checks the container runtime settings that affect testbeds on this machine.
  *
  * @param engine whether a daemon responds
- * @param here whether it runs on this machine
  */
-record EngineSettings(Host host, boolean engine, boolean here) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+record EngineSettings(Host host, boolean engine) {
 
     List<Diagnosis> diagnoses() {
-        if (!here) {
-            return List.of();
-        }
-        boolean podman = engine && docker("version").contains("Podman Engine");
+        boolean podman = engine && host.docker("version").out().contains("Podman Engine");
         return podman ? List.of(privileges(true), privateCgroups()) : List.of(privileges(false));
     }
 
@@ -36,7 +29,8 @@ record EngineSettings(Host host, boolean engine, boolean here) {
                             + "\"nproc=32768:32768\"] under [containers] in containers.conf, where N is the output of ulimit -Hn. "
                             + "Then restart the Podman service.");
         }
-        String runtime = engine ? docker("info", "--format", "{{.DefaultRuntime}}") : "";
+        String runtime =
+                engine ? host.docker("info", "--format", "{{.DefaultRuntime}}").out() : "";
         if (runtime.equals(EngineSetup.RUNTIME)) {
             return Diagnosis.ok(subject, "without CAP_SYS_RESOURCE, using the runtime " + runtime);
         }
@@ -63,11 +57,5 @@ record EngineSettings(Host host, boolean engine, boolean here) {
                         subject,
                         "with cgroup v1, the Podman service does not give each container its own cgroup, so nodes do not start",
                         "Boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
-    }
-
-    private String docker(String... arguments) {
-        return host.programs()
-                .capture(Invocation.of("docker").and(List.of(arguments)).atMost(TIMEOUT))
-                .out();
     }
 }

@@ -5,7 +5,6 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -15,31 +14,19 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Configures and starts a container engine on a machine where none runs. */
-final class EngineSetup {
+/**
+ * Configures and starts a container engine on a machine where none runs.
+ *
+ * @param home the project directory
+ * @param timeout how long a started engine may take to answer
+ */
+record EngineSetup(Host host, Path home, Duration timeout, Timekeeper time) {
     static final String RUNTIME = "runc-without-sys-resource";
     static final String CONFIG = "/etc/docker/daemon.json";
     private static final String LOG = "/var/log/aeterna-chaos-dockerd.log";
     private static final String RUNTIME_PATH = "/usr/local/bin/" + RUNTIME;
     private static final Duration STARTING = Duration.ofSeconds(10);
     private static final int TAIL_LINES = 15;
-
-    private final Host host;
-    private final Path home;
-    private final Duration timeout;
-    private final Timekeeper time;
-    private final JsonMapper json = JsonMapper.builder().build();
-
-    /**
-     * @param home the project directory
-     * @param timeout how long a started engine may take to answer
-     */
-    EngineSetup(Host host, Path home, Duration timeout, Timekeeper time) {
-        this.host = host;
-        this.home = home;
-        this.timeout = timeout;
-        this.time = time;
-    }
 
     void start(Progress progress) {
         if (!host.isRoot()) {
@@ -121,6 +108,7 @@ final class EngineSetup {
     /** Adds what is missing to the daemon's configuration; settings that are there stay as they are. */
     private void configure(boolean wrapped) {
         Path file = host.file(CONFIG);
+        var json = JsonMapper.builder().build();
         ObjectNode config = json.createObjectNode();
         String before = host.read(CONFIG).orElse("");
         if (!before.isEmpty()) {
@@ -156,10 +144,7 @@ final class EngineSetup {
         try {
             Files.createDirectories(file.getParent());
             Path draft = file.resolveSibling("daemon.json.new");
-            Files.writeString(
-                    draft,
-                    json.writerWithDefaultPrettyPrinter().writeValueAsString(config) + "\n",
-                    StandardCharsets.UTF_8);
+            Files.writeString(draft, json.writerWithDefaultPrettyPrinter().writeValueAsString(config) + "\n");
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failed) {
             throw new Problem(file + " cannot be written: " + failed, "Make it writable.", failed);

@@ -7,18 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Checks that the Docker host has the resources for a testbed. */
-public final class Headroom {
+/**
+ * Checks that the Docker host has the resources for a testbed.
+ *
+ * @param obtainNetops builds the image that measures; empty for a dry run, which checks only the engine's totals
+ */
+public record Headroom(EngineProbe engine, Optional<Runnable> obtainNetops) {
     static final int LEAST_CPUS = 2;
-
-    private final EngineProbe engine;
-    private final Optional<Runnable> obtainNetops;
-
-    /** @param obtainNetops builds the image that measures; empty for a dry run, which checks only the engine's totals */
-    public Headroom(EngineProbe engine, Optional<Runnable> obtainNetops) {
-        this.engine = engine;
-        this.obtainNetops = obtainNetops;
-    }
 
     /**
      * Refuses an engine that is too small for the nodes alone, or has too few CPUs for a stack. One whose totals are too small is refused

@@ -1,5 +1,7 @@
 package aeterna.chaos.doctor;
 
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.Output;
 import aeterna.chaos.process.Programs;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -11,6 +13,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,6 +27,9 @@ import java.util.Optional;
  * @param user who runs this process
  */
 public record Host(Path root, Programs programs, Map<String, String> environment, String user) {
+    /** How long a check waits for a program. */
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
+
     /** Larger than any kernel file that is read. */
     private static final int MOST_READ = 64 * 1024;
 
@@ -51,6 +58,10 @@ public record Host(Path root, Programs programs, Map<String, String> environment
                 .filter(line -> line.startsWith("CapBnd:"))
                 .map(line -> new BigInteger(line.substring("CapBnd:".length()).strip(), 16))
                 .allMatch(bound -> bound.testBit(CAP_SYS_RESOURCE));
+    }
+
+    Output docker(String... arguments) {
+        return programs.capture(Invocation.of("docker").and(List.of(arguments)).atMost(TIMEOUT));
     }
 
     /** A file by its absolute path. */

@@ -16,50 +16,40 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Carries out the fixes that diagnoses ask for, on Debian. */
-public final class Installer {
+/**
+ * Carries out the fixes that diagnoses ask for, on Debian.
+ *
+ * @param home the project directory
+ */
+public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper time) {
     private static final Duration INSTALLING = Duration.ofSeconds(60);
     private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(60);
     private static final int TAIL_LINES = 15;
 
-    private final Host host;
-    private final GoToolchain toolchain;
-    private final Path home;
-    private final Timekeeper time;
-
-    /** @param home the project directory */
-    public Installer(Host host, GoToolchain toolchain, Path home, Timekeeper time) {
-        this.host = host;
-        this.toolchain = toolchain;
-        this.home = home;
-        this.time = time;
-    }
-
     /** What would be done about the diagnoses, in order; empty when nothing can be done here. */
     public List<AutoFix> fixes(Collection<Diagnosis> diagnoses) {
+        var wanted = diagnoses.stream()
+                .flatMap(diagnosis -> diagnosis.fix().stream())
+                .toList();
         if (!host.mayInstall()) {
             // A toolchain goes into the user's own module cache.
-            return diagnoses.stream()
-                    .flatMap(diagnosis -> diagnosis.fix().stream())
+            return wanted.stream()
                     .filter(fix -> fix instanceof AutoFix.Toolchain
                             && toolchain.installed().isPresent())
                     .toList();
         }
         var packages = new LinkedHashSet<String>();
         var others = new LinkedHashSet<AutoFix>();
-        for (Diagnosis diagnosis : diagnoses) {
-            diagnosis.fix().ifPresent(fix -> {
-                if (fix instanceof AutoFix.Packages needed) {
-                    packages.addAll(needed.names());
-                } else {
-                    if (fix instanceof AutoFix.Toolchain
-                            && toolchain.installed().isEmpty()) {
-                        // An old Go is good enough to fetch a current one.
-                        packages.add("golang-go");
-                    }
-                    others.add(fix);
+        for (var fix : wanted) {
+            if (fix instanceof AutoFix.Packages needed) {
+                packages.addAll(needed.names());
+            } else {
+                if (fix instanceof AutoFix.Toolchain && toolchain.installed().isEmpty()) {
+                    // An old Go is good enough to fetch a current one.
+                    packages.add("golang-go");
                 }
-            });
+                others.add(fix);
+            }
         }
         var fixes = new ArrayList<AutoFix>();
         if (!packages.isEmpty()) {
