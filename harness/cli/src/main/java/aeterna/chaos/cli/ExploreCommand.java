@@ -26,6 +26,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.session.CustomRequest;
 import aeterna.chaos.session.ReportRequest;
 import aeterna.chaos.session.TrialRequest;
+import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
@@ -243,26 +244,8 @@ final class ExploreCommand implements Callable<Integer> {
 
     RunRequest request() {
         var home = cliContext.home();
-        var wanted = own.request(stack, List.of())
-                .orElseGet(() -> stack.request(home, testbed.flavours(home)))
-                .withImages(testbed.namedImages());
-        wanted.own()
-                .map(CustomRequest::file)
-                .filter(file -> file.source().isPresent() && file.namespace().matches("default|kube-.*"))
-                .ifPresent(file -> {
-                    throw new Problem(
-                            "explore reinstalls a stack by deleting its namespace, and must not delete "
-                                    + file.namespace(),
-                            "Set another 'namespace' in " + file.location() + ".");
-                });
-        wanted.own()
-                .map(CustomRequest::file)
-                .filter(file -> safety && file.allPromises().stream().noneMatch(Promise::safety))
-                .ifPresent(file -> {
-                    throw new Problem(
-                            "--safety has nothing to check, because the stack has no safety promise",
-                            "List a client under 'promises.noDataLoss' in " + file.location() + ".");
-                });
+        var wanted = own.request(home, stack, testbed, List.of(), Optional.empty());
+        wanted.own().map(CustomRequest::file).ifPresent(this::requireSearchable);
         var chosen = seed == null ? new SecureRandom().nextInt(1, Integer.MAX_VALUE) : seed;
         return new RunRequest(
                         home,
@@ -275,6 +258,19 @@ final class ExploreCommand implements Callable<Integer> {
                         List.of(),
                         List.of())
                 .selectedBy(cliContext.selectionOptions());
+    }
+
+    private void requireSearchable(StackFile file) {
+        if (file.source().isPresent() && file.namespace().matches("default|kube-.*")) {
+            throw new Problem(
+                    "explore reinstalls a stack by deleting its namespace, and must not delete " + file.namespace(),
+                    "Set another 'namespace' in " + file.location() + ".");
+        }
+        if (safety && file.allPromises().stream().noneMatch(Promise::safety)) {
+            throw new Problem(
+                    "--safety has nothing to check, because the stack has no safety promise",
+                    "List a client under 'promises.noDataLoss' in " + file.location() + ".");
+        }
     }
 
     /** The {@code run} command with the same stack, testbed and seed. */

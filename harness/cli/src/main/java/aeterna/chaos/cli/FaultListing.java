@@ -63,7 +63,7 @@ final class FaultListing {
 
     /** The usual duration of each fault's experiment on the built-in stack, by name. */
     Map<String, Duration> durations() {
-        var faults = faults(Optional.empty());
+        var faults = harness().plan(FlavourChoice.none(), Optional.empty()).faults();
         var profile = Profile.read(cliContext.home().resolve("stack"), AeternaPlan.PROFILE);
         return faults.durations(new FaultSelection(List.of(), true).planned(faults, topology(profile)));
     }
@@ -112,7 +112,7 @@ final class FaultListing {
 
     /** Prints the available faults first, and then the reason for each of the others. */
     void inExistingCluster(ExistingCluster cluster, CustomRequest stack) {
-        var faults = faults(Optional.of(stack));
+        var faults = harness().plan(FlavourChoice.none(), Optional.of(stack)).faults();
         try (var testbed = cluster.find(stack)) {
             var aimed = faults.on(testbed);
             var obstacles = new FaultObstacles(testbed.capabilities());
@@ -130,10 +130,6 @@ final class FaultListing {
                 unavailable(name, reason);
             }
         });
-    }
-
-    private StackFaults faults(Optional<CustomRequest> own) {
-        return harness().plan(FlavourChoice.none(), own).faults();
     }
 
     private Harness harness() {

@@ -96,10 +96,7 @@ final class ReportCommand implements Callable<Integer> {
         }
         var report = run.report(cliContext.reports());
         write(report, false);
-        for (var problem : report.damage()) {
-            console.err().println("chaos: " + problem.getMessage());
-            console.err().println("  " + problem.remedy());
-        }
+        report.damage().forEach(console::say);
         var completeness = completeness(report.incomplete());
         return report.damage().isEmpty() ? completeness : ExitCode.PROBLEM;
     }

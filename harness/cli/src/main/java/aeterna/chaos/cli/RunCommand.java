@@ -147,13 +147,8 @@ public final class RunCommand implements Callable<Integer> {
     private StackRequest wanted() {
         selection.validate(context.isGiven());
         context.validate();
-        var home = cliContext.home();
-        return context.applyTo(
-                selection
-                        .stack(stack, () -> stack.request(home, testbed.flavours(home)))
-                        .withImages(testbed.namedImages())
-                        .withChart(release.chart()),
-                cliContext.environment());
+        var wanted = selection.stack(cliContext.home(), stack, testbed).withChart(release.chart());
+        return context.applyTo(wanted, cliContext.environment());
     }
 
     /**

@@ -1,6 +1,7 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.cli.options.CustomStackOption;
+import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.StackOptions;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.junit.Catalogue;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -87,9 +87,9 @@ final class RunSelection {
     }
 
     /** The custom stack, or else the built-in stack, with the selected experiments. */
-    StackRequest stack(StackOptions options, Supplier<StackRequest> builtIn) {
+    StackRequest stack(Path home, StackOptions options, NewTestbedOptions testbed) {
         var added = Optional.ofNullable(experiments).map(ExperimentsFile::read);
-        var tested = own.request(options, names, added).orElseGet(builtIn);
+        var tested = own.request(home, options, testbed, names, added);
         return added.map(file -> tested.running(new ExperimentsRequest(file, names)))
                 .orElse(tested);
     }

@@ -63,10 +63,7 @@ final class UpCommand implements Runnable {
     @Override
     public void run() {
         long began = cliContext.clock().nanos();
-        var home = cliContext.home();
-        var wanted = own.request(stackOptions, List.of())
-                .orElseGet(() -> stackOptions.request(home, options.flavours(home)))
-                .withImages(options.namedImages())
+        var wanted = own.request(cliContext.home(), stackOptions, options, List.of(), Optional.empty())
                 .withChart(release.chart());
         var request = options.request(cliContext, wanted.profile());
         var out = cliContext.out();

@@ -1,16 +1,11 @@
 package aeterna.chaos.cli.options;
 
-import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.observe.StopWhen;
-import aeterna.chaos.process.ProxyVariables;
 import aeterna.chaos.session.CustomRequest;
 import aeterna.chaos.session.ExistingCluster;
-import aeterna.chaos.session.StackRequest;
 import aeterna.chaos.stackfile.StackFile;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -27,6 +22,10 @@ public final class ContextOption {
 
     public boolean isGiven() {
         return context != null;
+    }
+
+    String name() {
+        return context;
     }
 
     /** The selected cluster. Throws a {@link Problem} without {@code --context}. */
@@ -47,31 +46,6 @@ public final class ContextOption {
     public CustomRequest stack(Optional<Path> file, List<String> faults) {
         return new CustomRequest(StackFile.read(file.orElseThrow(ContextOption::noStack)), faults)
                 .in(new CustomRequest.ClusterRequest(context, ""));
-    }
-
-    /**
-     * Places the stack in the selected cluster, if there is one.
-     *
-     * @param probeImage the image of the client pods
-     * @param stopWhen the values of {@code --stop-when}
-     */
-    StackRequest of(StackRequest wanted, String probeImage, List<String> stopWhen, Map<String, String> environment) {
-        if (!isGiven()) {
-            return wanted;
-        }
-        if (wanted.own().isEmpty()) {
-            throw noStack();
-        }
-        var proxies = new ProxyVariables(environment);
-        return wanted.in(new CustomRequest.ClusterRequest(
-                context,
-                probeImage,
-                stopWhen.stream().map(text -> StopWhen.of(text, proxies)).toList()));
-    }
-
-    /** Replaces the testbed with the selected cluster, if there is one. */
-    TestbedRequest of(TestbedRequest usual) {
-        return isGiven() ? ExistingCluster.request(context, usual) : usual;
     }
 
     public static Problem noStack() {

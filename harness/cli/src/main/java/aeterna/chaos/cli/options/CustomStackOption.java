@@ -27,16 +27,19 @@ public final class CustomStackOption {
     }
 
     /**
-     * The custom stack, if one is selected.
+     * The custom stack, or else the built-in stack, with the images that the options name.
      *
-     * @param faults the names of the faults to inject; empty for the default faults
+     * @param faults the names of the faults to inject into a custom stack; empty for the default faults
+     * @param added the experiments that follow those of a custom stack's file
      */
-    public Optional<StackRequest> request(StackOptions options, List<String> faults) {
-        return request(options, faults, Optional.empty());
-    }
-
-    /** The same, with the experiments of another file after its own. */
-    public Optional<StackRequest> request(StackOptions options, List<String> faults, Optional<ExperimentsFile> added) {
-        return file().map(path -> options.own(StackFile.read(path, added), faults));
+    public StackRequest request(
+            Path home,
+            StackOptions options,
+            NewTestbedOptions testbed,
+            List<String> faults,
+            Optional<ExperimentsFile> added) {
+        return file().map(path -> options.own(StackFile.read(path, added), faults))
+                .orElseGet(() -> options.request(home, testbed.flavours(home)))
+                .withImages(testbed.namedImages());
     }
 }

@@ -3,6 +3,9 @@ package aeterna.chaos.cli.options;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.observe.StopWhen;
+import aeterna.chaos.process.ProxyVariables;
+import aeterna.chaos.session.CustomRequest;
+import aeterna.chaos.session.ExistingCluster;
 import aeterna.chaos.session.StackRequest;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +58,22 @@ public final class ExistingClusterOptions {
         }
     }
 
+    /** Places the stack in the selected cluster, if there is one. */
     public StackRequest applyTo(StackRequest stack, Map<String, String> environment) {
-        return context.of(stack, probeImage, stopWhen, environment);
+        if (!isGiven()) {
+            return stack;
+        }
+        if (stack.own().isEmpty()) {
+            throw ContextOption.noStack();
+        }
+        var proxies = new ProxyVariables(environment);
+        var conditions =
+                stopWhen.stream().map(text -> StopWhen.of(text, proxies)).toList();
+        return stack.in(new CustomRequest.ClusterRequest(context.name(), probeImage, conditions));
     }
 
+    /** Replaces the testbed with the selected cluster, if there is one. */
     public TestbedRequest applyTo(TestbedRequest testbed) {
-        return context.of(testbed);
+        return isGiven() ? ExistingCluster.request(context.name(), testbed) : testbed;
     }
 }

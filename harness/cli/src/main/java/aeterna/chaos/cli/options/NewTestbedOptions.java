@@ -80,7 +80,7 @@ public final class NewTestbedOptions {
     }
 
     /** The replacements for the stack's images. Options override system properties. */
-    public Map<String, String> namedImages() {
+    Map<String, String> namedImages() {
         return FlavourChoice.of(System.getProperties())
                 .with(new FlavourChoice(Map.of(), upstreamImages, Map.of()))
                 .images();
