@@ -12,4 +12,9 @@ public record LastValue<T>(Optional<T> value, String trouble) {
     public static <T> LastValue<T> now(T value) {
         return new LastValue<>(Optional.of(value), "");
     }
+
+    /** The value, unless it is stale. */
+    Optional<T> current() {
+        return value.filter(any -> trouble.isEmpty());
+    }
 }

@@ -14,7 +14,9 @@ import java.util.TreeSet;
 
 /** The changes between two snapshots. */
 public final class StatusChanges {
-    private static final String ABSENT = "absent";
+    private static final String POD = "pod ";
+    private static final SubjectState ABSENT = new SubjectState("absent", "", true);
+    private static final SubjectState DELETED = new SubjectState("deleted", "", true);
 
     private StatusChanges() {}
 
@@ -42,24 +44,18 @@ public final class StatusChanges {
     public static List<StatusChange> between(StatusSnapshot before, StatusSnapshot now) {
         var earlier = states(before);
         var later = states(now);
-        var podsSeen = seen(before.pods()) && seen(now.pods());
+        var podsSeen =
+                before.pods().current().isPresent() && now.pods().current().isPresent();
         var changes = new ArrayList<StatusChange>();
         var subjects = new TreeSet<>(earlier.keySet());
         subjects.addAll(later.keySet());
         for (var subject : subjects) {
-            var was = earlier.get(subject);
-            var is = later.get(subject);
-            if (was == null || is == null) {
-                // Only pods appear and disappear. Any other missing subject has not been polled yet.
-                if (podsSeen && subject.startsWith(POD)) {
-                    changes.add(new StatusChange(
-                            now.at(),
-                            subject.substring(POD.length()),
-                            was == null ? ABSENT : was.text(),
-                            is == null ? "deleted" : is.whole(),
-                            is == null || is.good()));
-                }
-            } else if (!was.text().equals(is.text())) {
+            // Only pods appear and disappear. Any other missing subject has not been polled yet.
+            var known = (earlier.containsKey(subject) && later.containsKey(subject))
+                    || (podsSeen && subject.startsWith(POD));
+            var was = earlier.getOrDefault(subject, ABSENT);
+            var is = later.getOrDefault(subject, DELETED);
+            if (known && !was.text().equals(is.text())) {
                 changes.add(new StatusChange(
                         now.at(), subject.substring(subject.indexOf(' ') + 1), was.text(), is.whole(), is.good()));
             }
@@ -67,27 +63,17 @@ public final class StatusChanges {
         return changes;
     }
 
-    private static final String POD = "pod ";
-
-    private static boolean seen(LastValue<?> side) {
-        return side.trouble().isEmpty() && side.value().isPresent();
-    }
-
     private static Map<String, SubjectState> states(StatusSnapshot snapshot) {
         var states = new TreeMap<String, SubjectState>();
-        if (seen(snapshot.machines())) {
-            for (Machine machine : snapshot.machines().value().orElseThrow()) {
-                var text = machine.power().name().toLowerCase(Locale.ROOT)
-                        + (machine.network() == Machine.Network.CUT_OFF ? ", isolated" : "");
-                states.put("machine machine " + machine.node(), new SubjectState(text, "", machine.whole()));
-            }
+        for (Machine machine : snapshot.machines().current().orElse(List.of())) {
+            var text = machine.power().name().toLowerCase(Locale.ROOT)
+                    + (machine.network() == Machine.Network.CUT_OFF ? ", isolated" : "");
+            states.put("machine machine " + machine.node(), new SubjectState(text, "", machine.whole()));
         }
-        if (seen(snapshot.nodes())) {
-            for (NodeStatus node : snapshot.nodes().value().orElseThrow()) {
-                states.put("node " + node.name(), state(node.ready(), "Ready", "NotReady", node.reason()));
-            }
+        for (NodeStatus node : snapshot.nodes().current().orElse(List.of())) {
+            states.put("node " + node.name(), state(node.ready(), "Ready", "NotReady", node.reason()));
         }
-        if (seen(snapshot.pods())) {
+        if (snapshot.pods().current().isPresent()) {
             for (PodStatus pod : snapshot.stackPods()) {
                 var role = snapshot.role(pod);
                 var text = (role.isEmpty() ? "" : role + ", ") + phase(pod);
@@ -95,12 +81,12 @@ public final class StatusChanges {
             }
         }
         for (var component : snapshot.parts()) {
-            if (seen(component.steady())) {
-                var look = component.steady().value().orElseThrow();
-                states.put(
-                        "component component " + component.id(),
-                        state(look.steady(), "steady", "unsteady", look.seen()));
-            }
+            component
+                    .steady()
+                    .current()
+                    .ifPresent(look -> states.put(
+                            "component component " + component.id(),
+                            state(look.steady(), "steady", "unsteady", look.seen())));
         }
         return states;
     }

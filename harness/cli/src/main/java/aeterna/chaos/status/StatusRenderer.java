@@ -184,7 +184,7 @@ public record StatusRenderer(int columns, boolean colours) {
             line = line.plus("  machine ?", TextStyle.WARNING);
         } else {
             line = line.plus(
-                    "  " + lower(machine.power()),
+                    "  " + machine.power().name().toLowerCase(Locale.ROOT),
                     machine.power() == Machine.Power.ON ? TextStyle.FAINT : TextStyle.BAD);
             if (machine.network() == Machine.Network.CUT_OFF) {
                 line = line.plus(", isolated", TextStyle.BAD);
@@ -265,9 +265,5 @@ public record StatusRenderer(int columns, boolean colours) {
             lines.add(line);
         }
         return lines;
-    }
-
-    private static String lower(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }
