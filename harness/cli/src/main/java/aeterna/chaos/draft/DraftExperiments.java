@@ -12,12 +12,12 @@ import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** The first experiments of a draft, and the time limits that a sound stack can keep in them. */
 final class DraftExperiments {
@@ -70,11 +70,9 @@ final class DraftExperiments {
     /** A node can have pods of any target, so the slowest one decides. */
     private Duration longest(DraftLimits under) {
         var modes = testbed ? List.of(FailureMode.ABRUPT, FailureMode.SILENT) : List.of(FailureMode.ABRUPT);
-        return Collections.max(Stream.concat(
-                        Stream.of(USUAL_LIMIT),
-                        targets.stream()
-                                .flatMap(target -> modes.stream().flatMap(mode -> under.after(mode, target).stream())))
-                .toList());
+        return targets.stream()
+                .flatMap(target -> modes.stream().flatMap(mode -> under.after(mode, target).stream()))
+                .reduce(USUAL_LIMIT, ComparableUtils::max);
     }
 
     private void choose(List<DraftTarget> databases) {
@@ -141,7 +139,7 @@ final class DraftExperiments {
         var fault = "power-off-node: {" + database.keys() + ", inFlight: true}";
         var failover = limits.after(FailureMode.SILENT, database);
         var hold = failover.isPresent() ? DeclaredExperiments.USUAL_HOLD : Hold.holdFor(USUAL_LIMIT);
-        var own = Collections.max(List.of(limit, failover.orElse(BOOT.plus(DraftLimits.probeDelay(database)))));
+        var own = ComparableUtils.max(limit, failover.orElse(BOOT.plus(DraftLimits.probeDelay(database))));
         total = total.plus(ExperimentTime.of(hold, own, JudgeSettings.DEFAULT));
         write("in-flight", fault, database, hold, notes);
         lines.add("    promises: {" + (failover.isPresent() ? "recoveryTime" : "recoveryAfterHealing") + ": "

@@ -83,15 +83,12 @@ final class DraftSelection {
         }
         // One client that fails from the start would end every run.
         if (clients.stream().anyMatch(client -> client.draft().match() == PortMatch.WEB_PROBE)) {
-            clients.replaceAll(client ->
-                    client.guessesInternalPort() && client.draft().obstacle().isEmpty()
-                            ? client.blockedBy("its pods are probed on another port, so no path is known for this one")
-                            : client);
+            clients.replaceAll(client -> client.guessesInternalPort() && !client.blocked()
+                    ? client.blockedBy("its pods are probed on another port, so no path is known for this one")
+                    : client);
         }
         clients.addAll(operators.clients());
-        if (clients.stream()
-                .anyMatch(client -> !client.reachesUnreadyPods()
-                        && client.draft().obstacle().isEmpty())) {
+        if (clients.stream().anyMatch(client -> !client.reachesUnreadyPods() && !client.blocked())) {
             clients.replaceAll(client -> client.reachesUnreadyPods()
                             && client.service().orElseThrow().headless()
                             && !client.writes()
@@ -121,8 +118,7 @@ final class DraftSelection {
                         .toList()));
         var called = calls.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         return clients.stream()
-                .filter(client ->
-                        client.has(Feature.HEADERS) && client.draft().obstacle().isEmpty())
+                .filter(client -> client.has(Feature.HEADERS) && !client.blocked())
                 .filter(client -> client.isExposed()
                         || isFrontEnd(client.name())
                         || (!called.contains(client.name())
@@ -176,8 +172,7 @@ final class DraftSelection {
     /** The clients, the most informative first. */
     List<DraftedClient> clients() {
         return clients.stream()
-                .sorted(Comparator.comparing((DraftedClient client) ->
-                                client.draft().obstacle().isPresent())
+                .sorted(Comparator.comparing(DraftedClient::blocked)
                         .thenComparing(client -> !entryPoint.equals(Optional.of(client)))
                         .thenComparing(client -> !client.writes())
                         .thenComparing(client -> client.entrance().isEmpty())

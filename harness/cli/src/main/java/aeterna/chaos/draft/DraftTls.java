@@ -48,28 +48,19 @@ final class DraftTls {
     /** For the certificate in a Secret. */
     static ClientDraft addTo(ClientDraft draft, ManifestIndex manifests, String secret) {
         var service = draft.service();
-        var data = data(manifests, secret);
         var names = manifests
                 .certificate(secret)
-                .map(requested -> requested.listAt("spec", "dnsNames").stream()
-                        .flatMap(name -> name.textAt().stream())
-                        .toList())
-                .orElseGet(() -> names(data.getOrDefault("tls.crt", "")));
+                .map(requested -> requested.textListAt("spec", "dnsNames"))
+                .orElseGet(() -> names(data(manifests, secret).getOrDefault("tls.crt", "")));
         var serverName = names.stream()
                 .map(name -> name.replaceFirst("^\\*", service))
                 .filter(ClientKeys::isServerName)
                 .min(Comparator.comparing((String name) -> !name.equals(service))
                         .thenComparing(name -> !name.startsWith(service + ".")));
-        // Without a CA, the client trusts the server's own certificate.
-        var pinned = !data.containsKey("ca.crt") && data.containsKey("tls.crt");
-        var secured = draft.withYaml(
-                "tls",
-                "{ca: " + YamlText.of(secret) + (pinned ? ", caKey: tls.crt" : "")
-                        + serverName
-                                .filter(name -> !name.equals(service))
-                                .map(name -> ", serverName: " + YamlText.of(name))
-                                .orElse("")
-                        + "}");
+        var trust = trusting(manifests, secret).orElse("ca: " + YamlText.of(secret));
+        var otherName =
+                serverName.filter(name -> !name.equals(service)).map(name -> ", serverName: " + YamlText.of(name));
+        var secured = draft.withYaml("tls", "{" + trust + otherName.orElse("") + "}");
         return secured.guessed(
                 serverName.isPresent()
                         ? "the Secret with the server's CA"
@@ -85,6 +76,7 @@ final class DraftTls {
     /** The keys of {@code tls} that trust the certificate in a Secret; empty if the manifests do not contain it. */
     static Optional<String> trusting(ManifestIndex manifests, String secret) {
         var data = data(manifests, secret);
+        // Without a CA, the client trusts the server's own certificate.
         return Optional.of("ca: " + YamlText.of(secret) + (data.containsKey("ca.crt") ? "" : ", caKey: tls.crt"))
                 .filter(keys -> data.containsKey("tls.crt"));
     }

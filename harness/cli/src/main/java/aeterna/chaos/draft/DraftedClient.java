@@ -32,6 +32,10 @@ record DraftedClient(
         return new DraftedClient(draft.blockedBy(reason), owners, service, entrance);
     }
 
+    boolean blocked() {
+        return draft.obstacle().isPresent();
+    }
+
     /** The name of the Service whose pods answer it. */
     String name() {
         return service.map(DraftService::name).orElse(draft.service());

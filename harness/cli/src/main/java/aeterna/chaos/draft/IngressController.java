@@ -112,9 +112,7 @@ record IngressController(DraftService service, List<Yaml> classes, Optional<Stri
     }
 
     private List<Yaml> ofKind(String kind) {
-        return classes.stream()
-                .filter(one -> KubeObjects.kind(one).equals(kind))
-                .toList();
+        return classes.stream().filter(one -> one.is(kind, "kind")).toList();
     }
 
     /** Whether it redirects all plain requests to HTTPS. */

@@ -35,7 +35,6 @@ final class ManifestIndex {
     private final Set<String> routed = new HashSet<>();
     private final Set<String> calledByApiServer = new HashSet<>();
     private final Map<String, DraftService> services = new LinkedHashMap<>();
-    private boolean hasWorkloads;
     private boolean hasOperators;
 
     private ManifestIndex(String namespace, List<Yaml> objects, List<ClientProtocol> protocols) {
@@ -82,7 +81,6 @@ final class ManifestIndex {
         append(byName, KubeObjects.name(object), object);
         hasOperators |= KubeObjects.isCustom(object);
         if (WORKLOADS.contains(kind)) {
-            hasWorkloads = true;
             PodTemplates.labels(object).entrySet().forEach(label -> append(workloads, label, object));
         }
         object.listAt("webhooks")
@@ -123,9 +121,7 @@ final class ManifestIndex {
     }
 
     Optional<Yaml> object(String kind, String name) {
-        return named(name).stream()
-                .filter(object -> KubeObjects.kind(object).equals(kind))
-                .findFirst();
+        return named(name).stream().filter(object -> object.is(kind, "kind")).findFirst();
     }
 
     List<DraftService> services() {
@@ -133,7 +129,7 @@ final class ManifestIndex {
     }
 
     boolean hasWorkloads() {
-        return hasWorkloads;
+        return WORKLOADS.stream().anyMatch(byKind::containsKey);
     }
 
     /** Whether there is a custom resource, whose operator may create more objects. */

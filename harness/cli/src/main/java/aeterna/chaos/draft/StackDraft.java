@@ -214,7 +214,7 @@ public record StackDraft(
     /** Adds the {@code clients} section, and returns the enabled clients by name. */
     private static Map<String, DraftedClient> clients(DraftSelection selection, List<String> lines) {
         var clients = selection.clients();
-        var omitted = new LinkedHashMap<>(selection.omitted());
+        var omitted = selection.omitted();
         if (clients.isEmpty()) {
             throw new Problem(
                     "the manifests have no Service that a client can use"

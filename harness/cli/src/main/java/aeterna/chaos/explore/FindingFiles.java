@@ -5,7 +5,6 @@ import aeterna.chaos.model.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,16 +37,11 @@ public record FindingFiles(Path directory, List<String> run) {
 
     /** The same for the finding with that name, without further options. */
     public String replay(String name) {
+        var arguments = new ArrayList<>(run.subList(1, run.size()));
+        arguments.addAll(List.of(
+                "--experiments", new ScheduleFile(directory, name).path().toString(), name));
         // The launcher's name is already quoted.
-        return run.get(0) + " "
-                + Stream.concat(
-                                run.stream().skip(1),
-                                Stream.of(
-                                        "--experiments",
-                                        new ScheduleFile(directory, name).path().toString(),
-                                        name))
-                        .map(Shell::quote)
-                        .collect(Collectors.joining(" "));
+        return run.get(0) + " " + Shell.line(arguments);
     }
 
     /**

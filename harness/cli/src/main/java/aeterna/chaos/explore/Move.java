@@ -43,6 +43,11 @@ public record Move(
         return Optional.of(target.role().name() + " " + target.name());
     }
 
+    /** How long it stays if it is given that time. A kill has no duration. */
+    int lasting(int seconds) {
+        return effect == Effect.KILLS ? 0 : seconds;
+    }
+
     /** Whether it slows the network between zones, and takes nothing down. */
     boolean degrades() {
         return pods == 0 && nodes == 0;

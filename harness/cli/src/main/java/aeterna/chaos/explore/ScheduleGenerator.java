@@ -109,7 +109,7 @@ public final class ScheduleGenerator {
             if (steps.stream().anyMatch(step -> obstructs(step.move(), move) || blocks(step, move, at))) {
                 continue;
             }
-            var length = move.effect() == Effect.KILLS ? 0 : seconds;
+            var length = move.lasting(seconds);
             options.add(new TimedMove(move, at, length, false));
             if (stillRuns(move.role(), steps)) {
                 options.add(new TimedMove(move, at, length, true));

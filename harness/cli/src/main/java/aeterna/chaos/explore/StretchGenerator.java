@@ -226,12 +226,8 @@ public final class StretchGenerator {
     }
 
     private static TimedMove step(Move move, int at, int seconds, boolean sameTarget, int episode, boolean central) {
-        return new TimedMove(
-                move,
-                at,
-                move.effect() == Effect.KILLS ? 0 : seconds,
-                sameTarget,
-                Optional.of(new EpisodePart(episode, central, EventWait.NONE, EventWait.NONE)));
+        var part = new EpisodePart(episode, central, EventWait.NONE, EventWait.NONE);
+        return new TimedMove(move, at, move.lasting(seconds), sameTarget, Optional.of(part));
     }
 
     /** The number of the next episode. */

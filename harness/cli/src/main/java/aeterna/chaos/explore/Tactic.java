@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A way to aim faults at the state of a replicated store. In a group without a known leader, any pod takes both roles. */
@@ -65,12 +66,8 @@ enum Tactic {
         return switch (this) {
             case UNREPLICATED_WRITES -> pairs(cuts, stops, steps::cutThenFail);
             case UNREPLICATED_CRASH -> pairs(cuts, kills, steps::cutThenFail);
-            case LEADER_CRASH ->
-                kills.stream()
-                        .map(move -> List.of(steps.fixed(move, 0, EventWait.NONE)))
-                        .toList();
-            case SPLIT ->
-                cuts.stream().map(move -> List.of(steps.untilFailover(move, 0))).toList();
+            case LEADER_CRASH -> each(kills, move -> steps.fixed(move, 0, EventWait.NONE));
+            case SPLIT -> each(cuts, move -> steps.untilFailover(move, 0));
             case LAGGING_FOLLOWER ->
                 pairs(
                         only(follower, separates),
@@ -85,10 +82,7 @@ enum Tactic {
                 pairs(restarts, failures, (kill, fail) -> steps.onEvent(kill, EventSpec.EventType.SYNCING, fail));
             case FRESH_FOLLOWER ->
                 pairs(restarts, failures, (kill, fail) -> steps.onEvent(kill, EventSpec.EventType.REJOINED, fail));
-            case SINGLE ->
-                moves.stream()
-                        .map(move -> List.of(steps.fixed(move, 0, EventWait.NONE)))
-                        .toList();
+            case SINGLE -> each(moves, move -> steps.fixed(move, 0, EventWait.NONE));
         };
     }
 
@@ -103,6 +97,10 @@ enum Tactic {
 
     private static List<Move> only(List<Move> moves, Predicate<Move> which) {
         return moves.stream().filter(which).toList();
+    }
+
+    private static List<List<TimedMove>> each(List<Move> moves, Function<Move, TimedMove> step) {
+        return moves.stream().map(step).map(List::of).toList();
     }
 
     private static List<List<TimedMove>> pairs(
@@ -130,12 +128,8 @@ enum Tactic {
         }
 
         TimedMove fixed(Move move, int at, EventWait after) {
-            return new TimedMove(
-                    move,
-                    at,
-                    move.effect() == Effect.KILLS ? 0 : BEHIND,
-                    false,
-                    Optional.of(new EpisodePart(episode, true, after, EventWait.NONE)));
+            var part = new EpisodePart(episode, true, after, EventWait.NONE);
+            return new TimedMove(move, at, move.lasting(BEHIND), false, Optional.of(part));
         }
 
         /** All such steps of an episode end together, whenever they start. */
