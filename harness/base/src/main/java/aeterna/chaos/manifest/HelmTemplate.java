@@ -120,10 +120,16 @@ public record HelmTemplate(
                 programs,
                 command.and(apis),
                 chart,
-                error -> advice.apply(error) + "To reproduce the error, run `" + command
+                error -> advice.apply(error) + valuesAdvice(error) + "To reproduce the error, run `" + command
                         + "`, with --api-versions for each API that the chart checks.");
         // A report of the download is no manifest, whichever stream Helm writes it to.
         return text.replaceFirst("(?s)\\APulled: .*?(\\n(?=---)|\\z)", "");
+    }
+
+    private static String valuesAdvice(String error) {
+        return error.matches("(?s).*(execution error|<\\$?\\.Values\\.|values don't meet).*")
+                ? "Pass required values with --values or --set, or with 'values' or 'set' in the stack file. "
+                : "";
     }
 
     private static String downloadAdvice(String error) {

@@ -191,15 +191,7 @@ final class InitCommand implements Runnable {
                     .verifiedText(schema(directory), cliContext.programs(), timers());
         } catch (Problem unreadable) {
             // The 'deploy' key is not in a file yet, so its position means nothing to the user.
-            var message = unreadable.getMessage().replaceFirst("^deploy:1: ", "");
-            throw new Problem(
-                    message,
-                    unreadable.remedy()
-                            + (message.startsWith("helm failed")
-                                            && (remote.isEmpty() || message.matches("(?s).*(templates/|values).*"))
-                                    ? " Pass required values with --values or --set."
-                                    : ""),
-                    unreadable);
+            throw new Problem(unreadable.getMessage().replaceFirst("^deploy:1: ", ""), unreadable.remedy(), unreadable);
         }
     }
 
