@@ -39,6 +39,13 @@ final class PodStates {
         return ended != null && Objects.equals(ended.getExitCode(), 0);
     }
 
+    /** Whether the container has exited, and is not running again. */
+    static boolean hasExited(ContainerStatus container) {
+        var state = state(container);
+        return state.getTerminated() != null
+                || (state.getWaiting() != null && "CrashLoopBackOff".equals(state.getWaiting().getReason()));
+    }
+
     private static ContainerState state(ContainerStatus container) {
         return Objects.requireNonNullElseGet(container.getState(), ContainerState::new);
     }
@@ -86,7 +93,7 @@ final class PodStates {
         var reason = waiting.map(one -> Objects.requireNonNullElse(one.getReason(), ""))
                 .orElse("");
         var message = waiting.map(one -> PodReader.said(one.getReason(), one.getMessage()));
-        if (state.getTerminated() != null || reason.equals("CrashLoopBackOff")) {
+        if (hasExited(container)) {
             return in(PodStep.EXITED, name, message);
         }
         return CREATING.contains(reason)

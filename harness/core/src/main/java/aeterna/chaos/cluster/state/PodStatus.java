@@ -17,6 +17,7 @@ import java.util.Set;
  * @param address its pod IP; empty when it has none
  * @param owner its controller, as {@code kind/name}; empty for a bare pod
  * @param notReadyReason why it is not Ready; empty if it is Ready or its status gives no reason
+ * @param awaitsRestart whether a container has exited, and has not been started again yet
  */
 public record PodStatus(
         String namespace,
@@ -31,7 +32,8 @@ public record PodStatus(
         Map<String, String> labels,
         String owner,
         String notReadyReason,
-        PodState state) {
+        PodState state,
+        boolean awaitsRestart) {
     /** DaemonSet pods and static pods are bound to their nodes, and Job pods run once. */
     private static final Set<String> BOUND_OR_ONCE = Set.of("DaemonSet", "Node", "Job");
 
@@ -69,7 +71,8 @@ public record PodStatus(
                 PodState.of(
                         terminating
                                 ? PodState.PodStep.TERMINATING
-                                : ready ? PodState.PodStep.READY : PodState.PodStep.UNREADY));
+                                : ready ? PodState.PodStep.READY : PodState.PodStep.UNREADY),
+ false);
     }
 
     /** The hash of its pod template; empty if its controller sets none. */
@@ -101,11 +104,6 @@ public record PodStatus(
     /** Whether only a readiness probe keeps it from being Ready. */
     public boolean runsUnready() {
         return state.step() == PodState.PodStep.UNREADY;
-    }
-
-    /** Whether a container has exited, and has not been started again yet. */
-    public boolean awaitsRestart() {
-        return notReadyReason.contains("exit code") || notReadyReason.startsWith("CrashLoopBackOff");
     }
 
     /** Whether a host, with or without a port, is this pod's IP address, its name, or one of its DNS names. */

@@ -10,12 +10,31 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodStatesTest {
-    private static PodState state(String node, String status) {
-        return PodStates.of(new KubernetesSerialization()
+    private static Pod pod(String node, String status) {
+        return new KubernetesSerialization()
                 .unmarshal(
                         "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {nodeName: '" + node + "'}\nstatus: {"
                                 + status + "}",
-                        Pod.class));
+                        Pod.class);
+    }
+
+    private static PodState state(String node, String status) {
+        return PodStates.of(pod(node, status));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | {terminated: {exitCode: 1}}
+        true  | {waiting: {reason: CrashLoopBackOff}}
+        false | {waiting: {reason: RunContainerError, message: exit code 1}}
+        false | {running: {}}
+        """)
+    void aPodAwaitsARestartIfAnyContainerHasExited(boolean awaits, String state) {
+        var containers = "{name: first, restartCount: 0, state: {running: {}}}, {name: second, restartCount: 0, state: " + state + "}";
+
+        var status = PodReader.status(pod("a", "containerStatuses: [" + containers + "]"));
+
+        assertThat(status.awaitsRestart()).isEqualTo(awaits);
     }
 
     @ParameterizedTest
