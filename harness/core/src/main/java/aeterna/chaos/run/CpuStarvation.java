@@ -57,16 +57,11 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
             return finding;
         }
         var limit = finding.limit().orElseThrow();
-        var worst = delays(promise, finding)
-                .max(Comparator.comparing(Delay::certain))
-                .orElseThrow();
+        var delays = delays(promise, finding).toList();
+        var worst = Collections.max(delays, Comparator.comparing(Delay::certain));
         var excused = worst.certain().compareTo(limit) <= 0;
         // If all outages are excused, the figures describe the one that the finding names.
-        var shown = excused
-                ? delays(promise, finding)
-                        .max(Comparator.comparing(Delay::measured))
-                        .orElseThrow()
-                : worst;
+        var shown = excused ? Collections.max(delays, Comparator.comparing(Delay::measured)) : worst;
         // Every busy host has some CPU wait. Reporting a negligible one would distract from the cause.
         if (shown.excuse().isZero()
                 || (!excused && worst.excuse().compareTo(worst.measured().dividedBy(20)) < 0)) {

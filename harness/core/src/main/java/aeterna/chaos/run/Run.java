@@ -390,7 +390,7 @@ final class Run {
         steadiness.end();
         clients.stop();
         // If the clients get no responses, the read-back needs a repair first.
-        var patient = (steps.whyVoid().isEmpty() || awaitsStack()) && (answered || cameBack() || repairForReadBack());
+        var patient = (!steps.isVoid() || awaitsStack()) && (answered || cameBack() || repairForReadBack());
         clients.readBack(patient ? experiment.timeout() : RunRecorder.CLEANUP_TIMEOUT, answered);
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Runs the phases of an experiment, and keeps the first reason for which it became VOID. */
+/** Runs the phases of an experiment, and keeps the first cause for which it became VOID. */
 final class RunSteps {
     private final RunRecorder notes;
     private final Timekeeper time;
@@ -20,7 +20,7 @@ final class RunSteps {
     private Duration budget;
     private final long began;
 
-    private String because;
+    private boolean isVoid;
     private Throwable cause;
     private boolean interrupted;
     private OptionalLong previousEnded = OptionalLong.empty();
@@ -42,7 +42,7 @@ final class RunSteps {
     /** Runs a phase unless the run is already VOID. */
     void unlessVoid(Phase phase, RunStep runStep) {
         noteInterrupt(phase);
-        if (because == null) {
+        if (!isVoid) {
             take(phase, () -> {
                 requireInBudget();
                 runStep.take();
@@ -132,15 +132,14 @@ final class RunSteps {
 
     private void voided(Reason code, String why, Throwable thrown) {
         notes.record(new Entry.Voided(time.nanos(), why, code));
-        if (because == null) {
-            because = why;
+        if (!isVoid) {
+            isVoid = true;
             cause = thrown;
         }
     }
 
-    /** Why the run is VOID; empty if it is not. */
-    Optional<String> whyVoid() {
-        return Optional.ofNullable(because);
+    boolean isVoid() {
+        return isVoid;
     }
 
     /** The exception that made the run VOID, if any. */
