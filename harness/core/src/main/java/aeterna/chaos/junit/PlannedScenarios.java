@@ -37,8 +37,10 @@ public final class PlannedScenarios
         if (!JUnitVersion.HAS_SESSION_STORE) {
             return;
         }
-        tell = plan ->
-                ScenarioRun.plan(junit, planned(plan), experiments(plan), selection(plan), UsedComponents.of(plan));
+        tell = plan -> ScenarioRun.plan(
+                junit,
+                new ScenarioRun.SelectedTests(
+                        planned(plan), experiments(plan), selection(plan), UsedComponents.of(plan)));
         junit.getLauncher().registerLauncherDiscoveryListeners(this);
         junit.getLauncher().registerTestExecutionListeners(this, new ShardAbort(junit));
     }

@@ -30,7 +30,6 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  */
 public final class ScenarioRun {
     private static final String STORE = ScenarioRun.class.getName();
-    private static final String PLANNED = "planned";
     private static final String HANDED_OVER = "handed over";
 
     private ScenarioRun() {}
@@ -43,15 +42,8 @@ public final class ScenarioRun {
     public static RunResult of(RunRequest request, List<? extends DiscoverySelector> scenarios) {
         var obstacles = new Obstacles();
         try (var junit = LauncherFactory.openSession()) {
-            var store = junit.getStore();
-            store.put(Namespace.create(STORE), RunRequest.class, request);
-            store.put(Namespace.create(STORE), HANDED_OVER, true);
-            junit.getLauncher()
-                    .execute(
-                            LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(scenarios)
-                                    .build(),
-                            obstacles);
+            junit.getStore().put(Namespace.create(STORE), HANDED_OVER, true);
+            execute(junit, request, scenarios, obstacles);
             if (!obstacles.found.isEmpty()) {
                 throw obstacles.found.get(0);
             }
@@ -69,19 +61,23 @@ public final class ScenarioRun {
                 .enableTestExecutionListenerAutoRegistration(false)
                 .build();
         try (var junit = LauncherFactory.openSession(config)) {
-            junit.getStore().put(Namespace.create(STORE), RunRequest.class, request);
             junit.getStore().put(Namespace.create(STORE), Session.class, session);
-            junit.getLauncher()
-                    .execute(
-                            LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(scenario)
-                                    .build(),
-                            summary);
+            execute(junit, request, List.of(scenario), summary);
         }
         var failures = summary.getSummary().getFailures();
         if (!failures.isEmpty()) {
             throw failures.get(0).getException();
         }
+    }
+
+    private static void execute(
+            LauncherSession junit,
+            RunRequest request,
+            List<? extends DiscoverySelector> scenarios,
+            TestExecutionListener listener) {
+        junit.getStore().put(Namespace.create(STORE), RunRequest.class, request);
+        var discovery = LauncherDiscoveryRequestBuilder.request().selectors(scenarios);
+        junit.getLauncher().execute(discovery.build(), listener);
     }
 
     /** The selected scenarios by name; none within a {@link #trial}. */
@@ -128,28 +124,24 @@ public final class ScenarioRun {
     }
 
     private static SelectedTests selected(Store store) {
-        return store.getOrDefault(PLANNED, SelectedTests.class, new SelectedTests(List.of(), Map.of(), Map.of()));
+        var none = new SelectedTests(List.of(), Map.of(), Map.of(), UsedComponents.WHOLE_STACK);
+        return store.getOrDefault(SelectedTests.class, SelectedTests.class, none);
     }
 
     static UsedComponents used(ExtensionContext context) {
-        return store(context).getOrDefault(UsedComponents.class, UsedComponents.class, UsedComponents.WHOLE_STACK);
+        return selected(store(context)).used();
     }
 
     /** Stores the usual durations and the components of the scenarios that JUnit is about to run. */
-    static void plan(
-            LauncherSession junit,
+    static void plan(LauncherSession junit, SelectedTests selected) {
+        junit.getStore().put(Namespace.create(STORE), SelectedTests.class, selected);
+    }
+
+    record SelectedTests(
             List<Duration> planned,
             Map<String, Duration> experiments,
             Map<String, PlannedScenarios.SelectedScenario> selection,
-            UsedComponents used) {
-        junit.getStore().put(Namespace.create(STORE), UsedComponents.class, used);
-        junit.getStore().put(Namespace.create(STORE), PLANNED, new SelectedTests(planned, experiments, selection));
-    }
-
-    private record SelectedTests(
-            List<Duration> planned,
-            Map<String, Duration> experiments,
-            Map<String, PlannedScenarios.SelectedScenario> selection) {}
+            UsedComponents used) {}
 
     /** Collects the errors that prevented scenarios from running. */
     static class Obstacles implements TestExecutionListener {
