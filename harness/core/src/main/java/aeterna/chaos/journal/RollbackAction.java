@@ -1,5 +1,6 @@
 package aeterna.chaos.journal;
 
+import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.catalog.ChangeFaults;
 import aeterna.chaos.fault.catalog.FaultCatalog;
@@ -19,20 +20,11 @@ import java.util.function.Supplier;
 record RollbackAction(Needs needs, Consumer<Testbed> act) {
     static RollbackAction of(Undo undo, Supplier<FaultCatalog> catalog) {
         if (undo instanceof Undo.Thaw step) {
-            return onNodes(
-                    Needs.MACHINES,
-                    step.nodes(),
-                    (testbed, nodes) -> testbed.machines().thaw(nodes));
+            return onMachines(Needs.MACHINES, step.nodes(), Machines::thaw);
         } else if (undo instanceof Undo.PowerOn step) {
-            return onNodes(
-                    Needs.MACHINES,
-                    step.nodes(),
-                    (testbed, nodes) -> testbed.machines().powerOn(nodes));
+            return onMachines(Needs.MACHINES, step.nodes(), Machines::powerOn);
         } else if (undo instanceof Undo.Reconnect step) {
-            return onNodes(
-                    Needs.MACHINES,
-                    step.nodes(),
-                    (testbed, nodes) -> testbed.machines().reconnect(nodes));
+            return onMachines(Needs.MACHINES, step.nodes(), Machines::reconnect);
         } else if (undo instanceof Undo.ResumeDisk step) {
             // Early, because other steps may write to the volume or wait for its blocked processes.
             return onNodes(
@@ -73,10 +65,7 @@ record RollbackAction(Needs needs, Consumer<Testbed> act) {
                     step.nodes(),
                     (testbed, nodes) -> nodes.forEach(node -> testbed.cluster().cordon(node, false)));
         } else if (undo instanceof Undo.ResumeKubelet step) {
-            return onNodes(
-                    Needs.INSIDE,
-                    step.nodes(),
-                    (testbed, nodes) -> testbed.machines().suspendKubelet(nodes, false));
+            return onMachines(Needs.INSIDE, step.nodes(), (machines, nodes) -> machines.suspendKubelet(nodes, false));
         } else if (undo instanceof Undo.RestoreObjects step) {
             return new RollbackAction(Needs.API, testbed -> ChangeFaults.rollBack(step, testbed));
         } else if (undo instanceof Undo.UndoCommand step) {
@@ -91,6 +80,11 @@ record RollbackAction(Needs needs, Consumer<Testbed> act) {
             return new RollbackAction(Needs.API, testbed -> FaultCatalog.rollBack(step, testbed, catalog));
         }
         throw new IllegalArgumentException("no rollback for " + undo);
+    }
+
+    private static RollbackAction onMachines(
+            Needs needs, Collection<String> named, BiConsumer<Machines, Collection<String>> act) {
+        return onNodes(needs, named, (testbed, nodes) -> act.accept(testbed.machines(), nodes));
     }
 
     /** Unknown nodes are skipped, because they belonged to an earlier testbed of the same name. */
