@@ -36,7 +36,6 @@ import aeterna.chaos.stackfile.ServiceRef;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Workload;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -270,10 +269,8 @@ public final class OwnStack extends ComponentStack {
 
     /** For a stack without Deployments and StatefulSets, such as a database whose pods an operator creates. */
     private List<PodStatus> replaceablePods() {
-        var pods = settings().testbed().cluster().pods(file.namespace(), Map.of()).stream()
-                .filter(pod -> pod.ready() && !pod.terminating() && pod.isReschedulable())
-                .sorted(Comparator.comparing(PodStatus::name))
-                .toList();
+        var pods = new Selection(settings().testbed().cluster(), file.namespace(), Map.of())
+                .alive().stream().filter(PodStatus::isReschedulable).toList();
         if (pods.isEmpty()) {
             throw noReadyPod(file.name());
         }

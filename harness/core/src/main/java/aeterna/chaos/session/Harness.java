@@ -190,11 +190,7 @@ public final class Harness {
         return testbeds.imageOutlook(
                 provider,
                 stack.map(one -> plan(one).needsMetrics(one.profile())).orElse(true),
-                expectedImages(stack));
-    }
-
-    private Collection<Image> expectedImages(Optional<StackRequest> stack) {
-        return stack.map(one -> plan(one).expectedImages(one.profile())).orElse(List.of());
+                stack.map(one -> plan(one).expectedImages(one.profile())).orElse(List.of()));
     }
 
     /**

@@ -25,10 +25,6 @@ public record ReferenceRequest(String source, Map<String, String> images, List<P
         values = List.copyOf(values);
     }
 
-    public ReferenceRequest(String source, Map<String, String> images) {
-        this(source, images, List.of());
-    }
-
     /**
      * Combines the options with their properties; empty if neither names a reference.
      *

@@ -90,24 +90,16 @@ public record RunGate(GatePolicy policy, Console console) {
         for (var shard : shards) {
             result = result.and(shard.worse(), shard.unproven());
         }
-        print(
-                result,
-                run,
-                run.series().stream()
-                        .filter(series -> !unfinished.isEmpty()
-                                && !unfinished.containsKey(series.scenario())
-                                && rules.passes(series))
-                        .map(Series::scenario)
-                        .toList());
-        return result;
-    }
-
-    /** @param proven the experiments that pass, in a run that left others unfinished */
-    private void print(GateResult result, Report run, List<String> proven) {
-        var next = Optional.of(result)
-                .filter(any -> result.worse().isEmpty() && !result.unproven().isEmpty())
-                .map(any -> Words.sentence(nextStep(run)));
+        // Only a run that left experiments unfinished lists those that pass.
+        var proven = run.series().stream()
+                .filter(series ->
+                        !unfinished.isEmpty() && !unfinished.containsKey(series.scenario()) && rules.passes(series))
+                .map(Series::scenario)
+                .toList();
+        var lacksEvidence = result.worse().isEmpty() && !result.unproven().isEmpty();
+        var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();
         new GateText(console.layout()).of(result, proven, next).forEach(console.out()::println);
+        return result;
     }
 
     private static String nextStep(Report run) {

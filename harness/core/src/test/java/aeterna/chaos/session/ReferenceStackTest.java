@@ -98,7 +98,7 @@ class ReferenceStackTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(new ReferenceRequest(source, images)),
+                        Optional.of(new ReferenceRequest(source, images, List.of())),
                         false,
                         100),
                 ReportRequest.of(new Reports(cache), "", ""),
