@@ -126,25 +126,14 @@ public record Client(
     }
 
     public Client in(String otherProcess) {
-        return new Client(
-                name,
-                kind,
-                connection,
-                spacing,
-                deadline,
-                cap,
-                vantage,
-                otherProcess,
-                latencyLimit,
-                caveat,
-                operation,
-                expiry,
-                origin,
-                label,
-                reportsDisconnects);
+        return copy(otherProcess, expiry);
     }
 
     public Client expiring(Optional<Duration> after) {
+        return copy(process, after);
+    }
+
+    private Client copy(String process, Optional<Duration> expiry) {
         return new Client(
                 name,
                 kind,
@@ -157,7 +146,7 @@ public record Client(
                 latencyLimit,
                 caveat,
                 operation,
-                after,
+                expiry,
                 origin,
                 label,
                 reportsDisconnects);

@@ -6,6 +6,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
@@ -62,40 +63,6 @@ public record Finding(
         safety = safety == null ? OlderHistories.safety(id, reason) : safety;
     }
 
-    /** A finding without remarks. */
-    @API(status = INTERNAL)
-    public Finding(
-            String promise,
-            Verdict verdict,
-            Optional<Duration> limit,
-            Optional<Duration> measured,
-            Duration error,
-            String because,
-            List<Outage> outages,
-            String id,
-            Reason reason,
-            List<KeyOp> proof,
-            Boolean excused,
-            Optional<TransactionProof> transactionProof) {
-        this(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                reason,
-                proof,
-                excused,
-                transactionProof,
-                List.of(),
-                false,
-                null,
-                null);
-    }
-
     @API(status = INTERNAL)
     public Finding(
             String promise,
@@ -119,7 +86,11 @@ public record Finding(
                 reason,
                 List.of(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                false,
+                null,
+                null);
     }
 
     /** A finding whose id follows from the promise's text. */
@@ -144,7 +115,7 @@ public record Finding(
     /** A copy whose reason needs no label, because it states the limit or the violation. */
     @API(status = INTERNAL)
     public Finding asStandalone() {
-        return FindingCopy.of(this, copy -> copy.standalone = true);
+        return changed(copy -> copy.standalone = true);
     }
 
     @API(status = INTERNAL)
@@ -156,7 +127,7 @@ public record Finding(
     @API(status = INTERNAL)
     public Finding with(List<Remark> more) {
         var all = Stream.concat(remarks.stream(), more.stream()).toList();
-        return FindingCopy.of(this, copy -> copy.remarks = all);
+        return changed(copy -> copy.remarks = all);
     }
 
     /** A VOID copy for that reason. What was measured becomes its first remark. */
@@ -164,7 +135,7 @@ public record Finding(
     public Finding voidedBy(Reason code, String why) {
         var all = Stream.concat(Stream.of(Remark.essential(statement())), remarks.stream())
                 .toList();
-        return FindingCopy.of(this, copy -> {
+        return changed(copy -> {
             copy.verdict = Verdict.VOID;
             copy.because = why;
             copy.reason = code;
@@ -176,7 +147,7 @@ public record Finding(
     /** A copy with another verdict, and with {@code more} appended to its reason. */
     public Finding withVerdict(Verdict newVerdict, String more) {
         var why = newVerdict == verdict ? reason : Reason.defaultFor(newVerdict);
-        return FindingCopy.of(this, copy -> {
+        return changed(copy -> {
             copy.verdict = newVerdict;
             copy.because = because + more;
             copy.reason = why;
@@ -232,7 +203,7 @@ public record Finding(
     /** Turns a miss into a VOID that still counts in the {@code Series}, so a retry cannot replace it. */
     @API(status = INTERNAL)
     public Finding excusedBy(String excuse) {
-        return FindingCopy.of(this, copy -> {
+        return changed(copy -> {
             copy.verdict = Verdict.VOID;
             copy.error = Duration.ZERO;
             copy.because = excuse + because;
@@ -247,7 +218,7 @@ public record Finding(
 
     @API(status = INTERNAL)
     public Finding withReason(Reason why) {
-        return FindingCopy.of(this, copy -> copy.reason = why);
+        return changed(copy -> copy.reason = why);
     }
 
     /** Sets the reason only if the verdict is BROKEN. */
@@ -258,27 +229,63 @@ public record Finding(
 
     /** A copy with that measurement error (±). */
     public Finding withError(Duration other) {
-        return FindingCopy.of(this, copy -> copy.error = other);
+        return changed(copy -> copy.error = other);
     }
 
     @API(status = INTERNAL)
     public Finding withOutages(List<Outage> others) {
-        return FindingCopy.of(this, copy -> copy.outages = others);
+        return changed(copy -> copy.outages = others);
     }
 
     @API(status = INTERNAL)
     public Finding withProof(List<KeyOp> operations) {
-        return FindingCopy.of(this, copy -> copy.proof = operations);
+        return changed(copy -> copy.proof = operations);
     }
 
     @API(status = INTERNAL)
     public Finding withTransactionProof(TransactionProof transactions) {
-        return FindingCopy.of(this, copy -> copy.transactionProof = Optional.of(transactions));
+        return changed(copy -> copy.transactionProof = Optional.of(transactions));
     }
 
     /** @deprecated use {@link #withVerdict} */
     @Deprecated
     public Finding but(Verdict newVerdict, String more) {
         return withVerdict(newVerdict, more);
+    }
+
+    private Finding changed(Consumer<FindingCopy> change) {
+        var copy = new FindingCopy();
+        change.accept(copy);
+        return new Finding(
+                promise,
+                copy.verdict,
+                limit,
+                measured,
+                copy.error,
+                copy.because,
+                copy.outages,
+                id,
+                copy.reason,
+                copy.proof,
+                copy.excused,
+                copy.transactionProof,
+                copy.remarks,
+                copy.standalone,
+                label,
+                safety);
+    }
+
+    /** The components that a copy may change, so that each copy method names only its changes. */
+    private final class FindingCopy {
+        Verdict verdict = verdict();
+        Duration error = error();
+        String because = because();
+        List<Outage> outages = outages();
+        Reason reason = reason();
+        List<KeyOp> proof = proof();
+        boolean excused = excused();
+        Optional<TransactionProof> transactionProof = transactionProof();
+        List<Remark> remarks = remarks();
+        boolean standalone = standalone();
     }
 }

@@ -79,11 +79,8 @@ public record Floor(List<Part> parts) {
     /** The sum with its parts, such as {@code 5 s: primary lease 4 s + promotion 1 s}. */
     @Override
     public String toString() {
-        return said() + (parts.isEmpty() ? "" : ": " + terms());
-    }
-
-    private String terms() {
-        return parts.stream().map(Part::toString).collect(Collectors.joining(" + "));
+        var terms = parts.stream().map(Part::toString).collect(Collectors.joining(" + "));
+        return said() + (parts.isEmpty() ? "" : ": " + terms);
     }
 
     /** The sum with its parts, and the setting that contributes most. */
