@@ -151,11 +151,7 @@ final class KindConfiguration {
     }
 
     private List<Yaml> items(Yaml mapping, String key) {
-        return errors.reading(() -> mapping.find(key)
-                        .filter(list -> !list.isEmpty())
-                        .map(Yaml::list)
-                        .orElse(List.of()))
-                .orElse(List.of());
+        return errors.reading(() -> NodeLabels.items(mapping, key).toList()).orElse(List.of());
     }
 
     private static boolean isWorker(Yaml node) {

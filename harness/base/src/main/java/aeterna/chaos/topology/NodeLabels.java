@@ -1,7 +1,6 @@
 package aeterna.chaos.topology;
 
 import aeterna.chaos.yaml.Yaml;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +57,8 @@ final class NodeLabels {
                                 .flatMap(operation -> merging(operation).stream())));
     }
 
-    private static Stream<Yaml> items(Yaml level, String key) {
+    /** The items of an optional list. */
+    static Stream<Yaml> items(Yaml level, String key) {
         return level.find(key).filter(list -> !list.isEmpty()).stream().flatMap(list -> list.list().stream());
     }
 
@@ -76,8 +76,7 @@ final class NodeLabels {
 
     /** Finds {@code node-labels} in the kubelet's arguments, which newer kubeadm versions write as a list of names and values. */
     private static Optional<Yaml> flag(Yaml arguments) {
-        var items = new ArrayList<Yaml>(
-                arguments.isList() ? arguments.list() : arguments.map().values());
+        var items = arguments.isList() ? arguments.list() : arguments.map().values();
         return items.stream()
                 .filter(Yaml::isMapping)
                 .filter(item -> item.find("name")

@@ -2,10 +2,6 @@ package aeterna.chaos.yaml;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.snakeyaml.engine.v2.api.DumpSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Present;
-import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -34,9 +30,7 @@ final class Edits {
         }
         if (base instanceof SequenceNode list && patch instanceof SequenceNode changes && Patch.named(changes)) {
             return changes.getValue().stream()
-                    .allMatch(change -> list.getValue().stream()
-                            .filter(item -> name(item).equals(name(change)))
-                            .findFirst()
+                    .allMatch(change -> Patch.namesake(list, change)
                             .filter(item -> collect(item, change))
                             .isPresent());
         }
@@ -99,12 +93,7 @@ final class Edits {
     }
 
     private static String dumped(Node node, FlowStyle style) {
-        var settings = DumpSettings.builder().setSplitLines(false).build();
-        return new Present(settings)
-                .emitToString(new Serialize(settings)
-                        .serializeOne(styled(node, style))
-                        .iterator())
-                .strip();
+        return Yaml.emitted(styled(node, style)).strip();
     }
 
     private static Node styled(Node node, FlowStyle style) {
@@ -121,11 +110,5 @@ final class Edits {
             return new SequenceNode(Tag.SEQ, items, items.isEmpty() ? FlowStyle.FLOW : style);
         }
         return node;
-    }
-
-    private static Optional<String> name(Node item) {
-        return item instanceof MappingNode mapping
-                ? Patch.value(mapping, "name").map(Patch::text)
-                : Optional.empty();
     }
 }

@@ -16,16 +16,13 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Copies a document as kubectl reads it: aliases and merge keys are expanded, and the last of two equal keys wins. Positions are kept. */
-final class KubectlNodes {
+/**
+ * Copies a document as kubectl reads it: aliases and merge keys are expanded, and the last of two equal keys wins. Positions are kept.
+ *
+ * @param replacement gives the new text for a key and the text of its scalar value
+ */
+record KubectlNodes(BinaryOperator<String> replacement) {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
-
-    private final BinaryOperator<String> replacement;
-
-    /** @param replacement gives the new text for a key and the text of its scalar value */
-    KubectlNodes(BinaryOperator<String> replacement) {
-        this.replacement = replacement;
-    }
 
     Node copy(String key, Node node) {
         if (node instanceof MappingNode mapping) {

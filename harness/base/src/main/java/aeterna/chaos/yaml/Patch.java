@@ -54,7 +54,7 @@ final class Patch {
     private static Node merged(SequenceNode base, SequenceNode changes) {
         var items = new ArrayList<Node>();
         for (Node item : base.getValue()) {
-            var change = item(changes, text(value((MappingNode) item, NAME).orElseThrow()));
+            var change = namesake(changes, item);
             if (change.isEmpty()) {
                 items.add(item);
             } else if (!deletes(change.get())) {
@@ -62,8 +62,7 @@ final class Patch {
             }
         }
         for (Node change : changes.getValue()) {
-            var mapping = (MappingNode) change;
-            if (item(base, text(value(mapping, NAME).orElseThrow())).isEmpty() && !deletes(mapping)) {
+            if (namesake(base, change).isEmpty() && !deletes((MappingNode) change)) {
                 items.add(change);
             }
         }
@@ -77,17 +76,20 @@ final class Patch {
     }
 
     static boolean named(SequenceNode list) {
-        return list.getValue().stream()
-                .allMatch(item -> item instanceof MappingNode mapping
-                        && value(mapping, NAME).isPresent());
+        return list.getValue().stream().allMatch(item -> name(item).isPresent());
     }
 
-    private static Optional<MappingNode> item(SequenceNode list, String name) {
+    /** The first item of the list that has the name of {@code other}, which must have one. */
+    static Optional<MappingNode> namesake(SequenceNode list, Node other) {
+        var name = name(other);
         return list.getValue().stream()
+                .filter(item -> name(item).equals(name))
                 .map(MappingNode.class::cast)
-                .filter(item ->
-                        value(item, NAME).map(Patch::text).filter(name::equals).isPresent())
                 .findFirst();
+    }
+
+    private static Optional<String> name(Node item) {
+        return item instanceof MappingNode mapping ? value(mapping, NAME).map(Patch::text) : Optional.empty();
     }
 
     static Optional<Node> value(MappingNode mapping, String key) {

@@ -72,10 +72,8 @@ public final class ValidationErrors {
     public void throwIfAny(String file, String what, String example) {
         var all = List.copyOf(found.values());
         if (all.size() == 1) {
-            throw new Problem(
-                    all.get(0).toString(),
-                    all.get(0).first().remedy(),
-                    all.get(0).first());
+            var only = all.get(0);
+            throw new Problem(only.toString(), only.first().remedy(), only.first());
         }
         if (!all.isEmpty()) {
             throw new Problem(

@@ -139,11 +139,14 @@ public final class Yaml {
 
     /** The value as a YAML document, without its comments. */
     public String document() {
+        return emitted(Blocks.of(node));
+    }
+
+    static String emitted(Node root) {
         // Line folding would break line-based comparison.
         var settings = DumpSettings.builder().setSplitLines(false).build();
         return new Present(settings)
-                .emitToString(
-                        new Serialize(settings).serializeOne(Blocks.of(node)).iterator());
+                .emitToString(new Serialize(settings).serializeOne(root).iterator());
     }
 
     /** All scalar values, one per line, for searches that ignore the structure. */
