@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import okhttp3.OkHttpClient;
 
@@ -81,10 +82,8 @@ public final class ProxyVariables extends ProxySelector {
     /** The proxies' hosts and ports, without credentials; empty if there are none. */
     @Override
     public String toString() {
-        return String.join(
-                ", ",
-                byScheme.entrySet().stream()
-                        .map(server -> server.getKey() + " via " + server.getValue())
-                        .toList());
+        return byScheme.entrySet().stream()
+                .map(server -> server.getKey() + " via " + server.getValue())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -39,10 +39,9 @@ public final class SystemPrograms implements Programs {
     @Override
     public int run(Invocation invocation, Consumer<String> lines) {
         Process process = start(invocation, true);
-        var outputReader =
-                reading("output of " + invocation.program(), () -> readLines(process.getInputStream(), lines));
+        var outputReader = reading("output of " + invocation.program(), process.getInputStream(), lines);
         int exitCode = await(process, invocation);
-        outputReader.join();
+        join(outputReader);
         return exitCode;
     }
 
@@ -53,15 +52,15 @@ public final class SystemPrograms implements Programs {
         var err = new StringBuilder();
         var outReader = reading(
                 "output of " + invocation.program(),
-                () -> readLines(
-                        process.getInputStream(), line -> out.append(line).append('\n')));
+                process.getInputStream(),
+                line -> out.append(line).append('\n'));
         var errReader = reading(
                 "errors of " + invocation.program(),
-                () -> readLines(
-                        process.getErrorStream(), line -> err.append(line).append('\n')));
+                process.getErrorStream(),
+                line -> err.append(line).append('\n'));
         int exitCode = await(process, invocation);
-        outReader.join();
-        errReader.join();
+        join(outReader);
+        join(errReader);
         return new Output(
                 exitCode, out.toString().stripTrailing(), err.toString().stripTrailing());
     }
@@ -145,11 +144,11 @@ public final class SystemPrograms implements Programs {
         }
     }
 
-    private static OutputReader reading(String what, Runnable work) {
-        var thread = new Thread(work, what);
+    private static Thread reading(String what, InputStream stream, Consumer<String> lines) {
+        var thread = new Thread(() -> readLines(stream, lines), what);
         thread.setDaemon(true);
         thread.start();
-        return new OutputReader(thread);
+        return thread;
     }
 
     private static void readLines(InputStream stream, Consumer<String> lines) {
@@ -163,14 +162,12 @@ public final class SystemPrograms implements Programs {
         }
     }
 
-    /** Reads a program's output. The join has a timeout, because a daemonized child may keep the pipe open. */
-    private record OutputReader(Thread thread) {
-        void join() {
-            try {
-                thread.join(GRACE.toMillis());
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-            }
+    /** Waits for a reader with a timeout, because a daemonized child may keep the pipe open. */
+    private static void join(Thread reader) {
+        try {
+            reader.join(GRACE.toMillis());
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 }

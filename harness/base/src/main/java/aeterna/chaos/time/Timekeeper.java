@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
@@ -127,7 +128,19 @@ public interface Timekeeper extends Clock {
      */
     default <T> Repeating poll(
             Duration interval, Duration limit, Callable<T> query, Consumer<T> onResult, Unanswered onFailure) {
-        var repeated = new Repeated(this, interval, new PollingTask<>(this, limit, query, onResult, onFailure));
+        var failing = new AtomicBoolean();
+        var repeated = new Repeated(this, interval, () -> {
+            try {
+                onResult.accept(within(limit, query));
+                failing.set(false);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            } catch (Exception failed) {
+                onFailure.heard(
+                        failed.getMessage() == null ? "no answer in time" : failed.getMessage(), !failing.get());
+                failing.set(true);
+            }
+        });
         repeated.run();
         return repeated;
     }

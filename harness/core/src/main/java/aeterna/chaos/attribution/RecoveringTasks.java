@@ -51,8 +51,7 @@ final class RecoveringTasks {
         var endpoints = history.all(Entry.RouteSeen.class)
                 .flatMap(route -> route.ready().stream())
                 .collect(Collectors.toSet());
-        return history.all(Entry.PodSeen.class)
-                .filter(pod -> endpoints.contains(pod.pod().substring(pod.pod().indexOf('/') + 1)));
+        return history.all(Entry.PodSeen.class).filter(pod -> endpoints.contains(Marks.name(pod.pod())));
     }
 
     /** The ReplicaSets of one Deployment differ only in the hash at the end of their names. */

@@ -27,15 +27,8 @@ public final class HistoryFile implements AutoCloseable {
     private HistoryFile(
             LineWriter<Entry> lines,
             Supplier<List<Entry>> preceding,
+            SecretMask mask,
             Supplier<Function<List<Entry>, History>> finishing) {
-        this(lines, preceding, finishing, new SecretMask());
-    }
-
-    private HistoryFile(
-            LineWriter<Entry> lines,
-            Supplier<List<Entry>> preceding,
-            Supplier<Function<List<Entry>, History>> finishing,
-            SecretMask mask) {
         this.mask = mask;
         this.finishing = finishing;
         this.lines = lines;
@@ -44,7 +37,7 @@ public final class HistoryFile implements AutoCloseable {
 
     /** Opens a file, new or to be continued. Its finished histories stay in memory for as long as they are in use. */
     public static HistoryFile open(Path file) {
-        return new HistoryFile(JsonLines.append(file, Entry.class), List::of, () -> History::new);
+        return new HistoryFile(JsonLines.append(file, Entry.class), List::of, new SecretMask(), () -> History::new);
     }
 
     /**
@@ -54,7 +47,7 @@ public final class HistoryFile implements AutoCloseable {
      */
     public static HistoryFile open(Path file, Supplier<List<Entry>> preceding) {
         var cache = new HistoryCache();
-        return new HistoryFile(JsonLines.append(file, Entry.class), preceding, () -> {
+        return new HistoryFile(JsonLines.append(file, Entry.class), preceding, new SecretMask(), () -> {
             var from = file.toFile().length();
             return entries -> HistoryLocation.history(file, from, entries, Optional.empty(), cache);
         });
@@ -62,12 +55,12 @@ public final class HistoryFile implements AutoCloseable {
 
     /** Stores nothing, for simulations. Each run still returns its history. */
     public static HistoryFile discarding() {
-        return new HistoryFile(entry -> {}, List::of, () -> History::new);
+        return new HistoryFile(entry -> {}, List::of, new SecretMask(), () -> History::new);
     }
 
     /** The same open file, with the values to keep out of it. */
     public HistoryFile masking(SecretMask secrets) {
-        return new HistoryFile(lines, preceding, finishing, secrets);
+        return new HistoryFile(lines, preceding, secrets, finishing);
     }
 
     public SecretMask mask() {
