@@ -59,10 +59,7 @@ record LossWindowWithin(Duration window, String store) implements SafetyPromise 
         }
         var ledger = Ledger.of(history, clients);
         var acknowledged = ledger.acknowledged().size();
-        var unproven = NoAcknowledgedWriteLost.unproven(this, ledger)
-                .or(() -> NoAcknowledgedWriteLost.unconsumed(this, history, clients))
-                .or(() -> Expiry.unproven(this, history, clients))
-                .or(() -> ReplicaGap.unread(this, history, clients));
+        var unproven = NoAcknowledgedWriteLost.lossUntested(this, ledger, history, clients);
         Set<String> lost = ledger.lost();
         var width = widest(history, lost::contains);
         var kept = width.compareTo(window) <= 0;
@@ -78,11 +75,8 @@ record LossWindowWithin(Duration window, String store) implements SafetyPromise 
             return ReplicaGap.worst(gaps, this, history).orElseThrow();
         }
         if (lost.isEmpty()) {
-            return unproven.orElseGet(() -> Finding.of(
-                    this,
-                    Verdict.HELD,
-                    Duration.ZERO,
-                    Expiry.readBack(acknowledged, history, clients) + ReplicaGap.podsRead(history, clients)));
+            return unproven.orElseGet(() ->
+                    Finding.of(this, Verdict.HELD, Duration.ZERO, Expiry.readBack(acknowledged, history, clients)));
         }
 
         if (kept && unproven.isPresent()) {

@@ -45,7 +45,7 @@ public final class Expiry {
     }
 
     /** A VOID finding if all that a client wrote before the fault had expired when it was read back. */
-    public static Optional<Finding> unproven(Promise promise, History history, Predicate<String> clients) {
+    static Optional<Finding> unproven(Promise promise, History history, Predicate<String> clients) {
         var expired = Ledger.expired(history, clients);
         var fault = history.injectedAt().orElse(Long.MAX_VALUE);
         return Ledger.writes(history)
@@ -65,9 +65,10 @@ public final class Expiry {
     /** Describes a read-back that found no loss. */
     public static String readBack(int acknowledged, History history, Predicate<String> clients) {
         var expired = Ledger.expired(history, clients).size();
-        return expired == 0
+        var found = expired == 0
                 ? "all " + acknowledged + " acknowledged writes were read back"
                 : (acknowledged - expired) + " acknowledged writes were read back, and " + expired
                         + " had passed their 'expiry'";
+        return found + ReplicaGap.podsRead(history, clients);
     }
 }

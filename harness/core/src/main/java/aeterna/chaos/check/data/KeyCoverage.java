@@ -12,7 +12,6 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -101,13 +100,9 @@ final class KeyCoverage {
 
     /** The operations that watch each instance. */
     private static List<List<KeyOp>> instances(KeyOps client) {
-        var watching = client.ops().stream()
-                .filter(op -> client.workload() == KeyWorkload.REGISTER
-                        ? op.function() != KeyFunction.FINAL_READ
-                        : op.function() == KeyFunction.READ)
-                .sorted(Comparator.comparingLong(KeyOp::sent))
-                .toList();
-        return KeyOps.grouped(watching, KeyOp::instance);
+        return client.byInstance(op -> client.workload() == KeyWorkload.REGISTER
+                ? op.function() != KeyFunction.FINAL_READ
+                : op.function() == KeyFunction.READ);
     }
 
     private boolean readsAfterFault(KeyOp op) {

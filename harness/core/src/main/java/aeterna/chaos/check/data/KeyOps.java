@@ -6,9 +6,11 @@ import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyOutcome;
 import aeterna.chaos.model.KeyOp.KeyWorkload;
 import aeterna.chaos.model.Reason;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The operations of one client's workload. */
@@ -31,6 +33,16 @@ record KeyOps(String client, KeyWorkload workload, List<KeyOp> ops) {
 
     List<List<KeyOp>> byKey() {
         return grouped(ops, KeyOp::key);
+    }
+
+    /** The selected operations of each instance, in the order of sending. */
+    List<List<KeyOp>> byInstance(Predicate<KeyOp> selected) {
+        return grouped(
+                ops.stream()
+                        .filter(selected)
+                        .sorted(Comparator.comparingLong(KeyOp::sent))
+                        .toList(),
+                KeyOp::instance);
     }
 
     /**

@@ -41,8 +41,7 @@ public record MonotonicReads(String client) implements KeyPromise {
                         .findFirst()
                         .map(each -> coverage.unproven(
                                 "no reader of " + each.client() + " read the same key before and after the injection")))
-                .orElseGet(() ->
-                        Finding.of(this, Verdict.HELD, "none went backwards of " + coverage.extent(reads.clients())));
+                .orElseGet(() -> Finding.of(this, Verdict.HELD, "none went backwards of " + reads.extent()));
     }
 
     /** Whether a process read a value before that moment, and the key again after it. */

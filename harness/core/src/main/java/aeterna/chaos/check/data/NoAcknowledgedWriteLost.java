@@ -59,14 +59,8 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                     .withReason(Reason.DATA_LOST);
         }
         return ReplicaGap.worst(ReplicaGap.of(history, clients), this, history)
-                .or(() -> unproven(this, ledger))
-                .or(() -> unconsumed(this, history, clients))
-                .or(() -> Expiry.unproven(this, history, clients))
-                .or(() -> ReplicaGap.unread(this, history, clients))
-                .orElseGet(() -> Finding.of(
-                        this,
-                        Verdict.HELD,
-                        Expiry.readBack(acknowledged, history, clients) + ReplicaGap.podsRead(history, clients)));
+                .or(() -> lossUntested(this, ledger, history, clients))
+                .orElseGet(() -> Finding.of(this, Verdict.HELD, Expiry.readBack(acknowledged, history, clients)));
     }
 
     /** A BROKEN finding if a record has a wrong value. Neither a loss window nor a missing acknowledgement excuses that. */
@@ -102,11 +96,15 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                 : Optional.empty();
     }
 
-    /** A VOID finding if these clients write to a queue whose consumer did not work. */
-    public static Optional<Finding> unconsumed(Promise promise, History history, Predicate<String> clients) {
-        return ConsumerHistory.of(history, clients).stream()
-                .flatMap(consumer -> consumer.unproven(promise).stream())
-                .findFirst();
+    /** A VOID finding if a loss would not show: in the ledger, at a queue's consumer, after expiry, or on a replica. */
+    public static Optional<Finding> lossUntested(
+            Promise promise, Ledger ledger, History history, Predicate<String> clients) {
+        return unproven(promise, ledger)
+                .or(() -> ConsumerHistory.of(history, clients).stream()
+                        .flatMap(consumer -> consumer.unproven(promise).stream())
+                        .findFirst())
+                .or(() -> Expiry.unproven(promise, history, clients))
+                .or(() -> ReplicaGap.unread(promise, history, clients));
     }
 
     /** The first keys, and the clients that wrote them: a key does not name its client. */

@@ -31,10 +31,7 @@ public record NoSeenValueLost(String client) implements KeyPromise {
                 .or(() -> reads.clients().stream()
                         .flatMap(each -> unread(reads, each).stream())
                         .findFirst())
-                .orElseGet(() -> Finding.of(
-                        this,
-                        Verdict.HELD,
-                        "the final reads confirm " + reads.coverage().extent(reads.clients())));
+                .orElseGet(() -> Finding.of(this, Verdict.HELD, "the final reads confirm " + reads.extent()));
     }
 
     private static Optional<Finding> unread(SequenceReads reads, KeyOps client) {

@@ -30,10 +30,7 @@ public record NoUnwrittenValueRead(String client) implements KeyPromise {
         if (unwritten.isEmpty()) {
             return reads.coverage()
                     .gap(reads.clients())
-                    .orElseGet(() -> Finding.of(
-                            this,
-                            Verdict.HELD,
-                            "only written values in " + reads.coverage().extent(reads.clients())));
+                    .orElseGet(() -> Finding.of(this, Verdict.HELD, "only written values in " + reads.extent()));
         }
         var first =
                 unwritten.stream().min(Comparator.comparingLong(KeyOp::sent)).orElseThrow();

@@ -99,7 +99,7 @@ public record ReplicaGap(String store, String pod, boolean everywhere, boolean s
     }
 
     /** A VOID finding if a Ready replica could not be read. If no single pod could, the sample through the Service decides. */
-    public static Optional<Finding> unread(Promise promise, History history, Predicate<String> clients) {
+    static Optional<Finding> unread(Promise promise, History history, Predicate<String> clients) {
         var reads = Ledger.replicaReads(history, clients);
         var endpoints = history.endpoints();
         var reached = reads.stream()
@@ -126,7 +126,7 @@ public record ReplicaGap(String store, String pod, boolean everywhere, boolean s
     }
 
     /** Names the pods that were read one by one, for the end of a sentence. Any other, such as a standby, was not checked. */
-    public static String podsRead(History history, Predicate<String> clients) {
+    static String podsRead(History history, Predicate<String> clients) {
         var pods = Ledger.replicaReads(history, clients).stream()
                 .filter(read -> !read.pod().isEmpty()
                         && read.state() == ReplicaState.SETTLED

@@ -63,19 +63,16 @@ public record RestoredExactly() implements SafetyPromise {
                     "too few writes: " + before + " were acknowledged before the restore point, and " + after
                             + " after it");
         }
-        var exact = missing.isEmpty() && surplus.isEmpty();
-        return Finding.of(
-                        this,
-                        exact ? Verdict.HELD : Verdict.BROKEN,
-                        exact
-                                ? "all " + before
-                                        + " writes acknowledged before the restore point were restored, and none of the "
-                                        + after + " after it"
-                                : missing.size() + " of " + before
-                                        + " writes acknowledged before the restore point are missing"
-                                        + some(missing) + ", " + surplus.size() + " sent after it were restored"
-                                        + some(surplus))
-                .whenBroken(Reason.WRONG_RESTORE);
+        if (missing.isEmpty() && surplus.isEmpty()) {
+            return Finding.of(
+                    this,
+                    Verdict.HELD,
+                    "all " + before + " writes acknowledged before the restore point were restored, and none of the "
+                            + after + " after it");
+        }
+        var because = missing.size() + " of " + before + " writes acknowledged before the restore point are missing"
+                + some(missing) + ", " + surplus.size() + " sent after it were restored" + some(surplus);
+        return Finding.of(this, Verdict.BROKEN, because).withReason(Reason.WRONG_RESTORE);
     }
 
     private static String some(ArrayList<String> keys) {

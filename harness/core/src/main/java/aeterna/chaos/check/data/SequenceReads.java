@@ -75,6 +75,11 @@ final class SequenceReads {
                 .or(() -> coverage.gap(clients));
     }
 
+    /** What a HELD finding rests on. */
+    String extent() {
+        return coverage.extent(clients);
+    }
+
     /** The two operations of an anomaly, and the writes of their values. */
     List<KeyOp> proof(Anomaly anomaly) {
         var proof = new ArrayList<>(List.of(anomaly.newer(), anomaly.read()));

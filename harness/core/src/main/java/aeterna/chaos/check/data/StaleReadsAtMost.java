@@ -74,11 +74,8 @@ public record StaleReadsAtMost(String client, Duration most) implements KeyPromi
                         ? unproven
                         : Finding.of(this, Verdict.VOID, measured, unproven.because())
                                 .withReason(unproven.reason()))
-                .orElseGet(() -> Finding.of(
-                        this,
-                        Verdict.HELD,
-                        measured,
-                        stale.size() + " stale of " + reads.coverage().extent(reads.clients())));
+                .orElseGet(
+                        () -> Finding.of(this, Verdict.HELD, measured, stale.size() + " stale of " + reads.extent()));
     }
 
     /** A store that has a later write, and still lacks this one, has lost it. Otherwise it may only lag. */
@@ -109,11 +106,7 @@ public record StaleReadsAtMost(String client, Duration most) implements KeyPromi
     }
 
     private static List<List<KeyOp>> byInstance(KeyOps client) {
-        var answered = client.ops().stream()
-                .filter(op -> op.ok() && op.function() == KeyFunction.READ)
-                .sorted(Comparator.comparingLong(KeyOp::sent))
-                .toList();
-        return KeyOps.grouped(answered, KeyOp::instance);
+        return client.byInstance(op -> op.ok() && op.function() == KeyFunction.READ);
     }
 
     /** A VOID finding if an instance may be further behind than its reads can show. */
