@@ -26,4 +26,10 @@ public interface DeadlinePromise extends Promise {
         return Finding.of(this, observed.compareTo(within()) > 0 ? Verdict.BROKEN : Verdict.VOID, observed, because)
                 .whenBroken(Reason.NEVER_HAPPENED);
     }
+
+    /** As {@link #neverHappened}, without a measured time. */
+    default Finding neverHappenedUntimed(Duration observed, String because) {
+        return Finding.of(this, observed.compareTo(within()) > 0 ? Verdict.BROKEN : Verdict.VOID, because)
+                .whenBroken(Reason.NEVER_HAPPENED);
+    }
 }

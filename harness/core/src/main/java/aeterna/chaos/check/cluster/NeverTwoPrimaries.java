@@ -9,7 +9,6 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -71,17 +70,17 @@ public record NeverTwoPrimaries(String endpoint) implements SafetyPromise {
     /** An instance on a timeline, from its first acknowledgement until its last acknowledged write was sent. */
     private record Primary(String instance, int timeline, long firstEnded, long lastSent) {
         static List<Primary> of(Collection<Op> acknowledgements) {
-            var primaries = new ArrayList<Primary>();
-            acknowledgements.stream()
+            return acknowledgements.stream()
                     .collect(Collectors.groupingBy(op -> List.of(op.instance(), op.timeline())))
                     .values()
-                    .forEach(ops -> primaries.add(new Primary(
+                    .stream()
+                    .map(ops -> new Primary(
                             ops.get(0).instance(),
                             ops.get(0).timeline(),
                             ops.stream().mapToLong(Op::ended).min().orElseThrow(),
-                            ops.stream().mapToLong(Op::sent).max().orElseThrow())));
-            primaries.sort(Comparator.comparingLong(Primary::firstEnded));
-            return primaries;
+                            ops.stream().mapToLong(Op::sent).max().orElseThrow()))
+                    .sorted(Comparator.comparingLong(Primary::firstEnded))
+                    .toList();
         }
 
         /** The proven overlap of the two primaries, in nanoseconds; 0 if there is none. */

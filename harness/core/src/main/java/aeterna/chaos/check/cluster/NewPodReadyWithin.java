@@ -3,7 +3,6 @@ package aeterna.chaos.check.cluster;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -81,11 +80,8 @@ public record NewPodReadyWithin(Duration within) implements DeadlinePromise, Wat
     private Finding never(History history, long from, String owner) {
         var end = history.all(Entry.PhaseBegan.class).mapToLong(Entry::at).max().orElse(from);
         var observed = Duration.ofNanos(end - from);
-        return Finding.of(
-                        this,
-                        observed.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
-                        "no new pod of " + owner + " was Ready at the end, after " + Words.of(observed))
-                .whenBroken(Reason.NEVER_HAPPENED);
+        return neverHappenedUntimed(
+                observed, "no new pod of " + owner + " was Ready at the end, after " + Words.of(observed));
     }
 
     /** A pod whose container started again counts as a new one. */

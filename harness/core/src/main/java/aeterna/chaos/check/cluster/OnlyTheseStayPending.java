@@ -53,16 +53,14 @@ public record OnlyTheseStayPending(List<String> bound, List<String> free) implem
 
     private TreeSet<String> expected(History history, Entry.Injecting act) {
         var nodes = act.planned().hit().nodes();
-        return Pods.names(Pods.at(history, act.at()).byUid().values().stream()
-                .filter(pod -> nodes.contains(pod.node()) && bound.contains(Pods.workload(pod)))
-                .toList());
+        return Pods.at(history, act.at())
+                .names(pod -> nodes.contains(pod.node()) && bound.contains(Pods.workload(pod)));
     }
 
     private TreeSet<String> waiting(History history, long moment) {
-        return Pods.names(Pods.at(history, moment).byUid().values().stream()
-                .filter(pod ->
-                        !pod.ready() && (bound.contains(Pods.workload(pod)) || free.contains(Pods.workload(pod))))
-                .toList());
+        return Pods.at(history, moment)
+                .names(pod ->
+                        !pod.ready() && (bound.contains(Pods.workload(pod)) || free.contains(Pods.workload(pod))));
     }
 
     private static String describe(TreeSet<String> names) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The pods that exist at one time, according to the watch events until then. */
@@ -34,16 +35,11 @@ record Pods(Map<String, PodSeen> byUid) {
         }
     }
 
-    /** The pods of a Deployment or StatefulSet. */
-    List<PodSeen> of(String workload) {
-        return byUid.values().stream()
-                .filter(pod -> workload(pod).equals(workload))
-                .toList();
-    }
-
-    /** The workload's Ready pods. */
+    /** The Ready pods of a Deployment or StatefulSet. */
     List<PodSeen> ready(String workload) {
-        return of(workload).stream().filter(PodSeen::ready).toList();
+        return byUid.values().stream()
+                .filter(pod -> workload(pod).equals(workload) && pod.ready())
+                .toList();
     }
 
     /** The number of the workload's Ready pods outside these nodes. */
@@ -53,9 +49,12 @@ record Pods(Map<String, PodSeen> byUid) {
                 .count();
     }
 
-    /** Their names, in order. */
-    static TreeSet<String> names(List<PodSeen> pods) {
-        return pods.stream().map(PodSeen::pod).collect(Collectors.toCollection(TreeSet::new));
+    /** The names of the selected pods, in order. */
+    TreeSet<String> names(Predicate<PodSeen> selected) {
+        return byUid.values().stream()
+                .filter(selected)
+                .map(PodSeen::pod)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**

@@ -4,7 +4,6 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -93,16 +92,12 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     /** For pods that are still missing, the time is a lower bound. Unschedulable pods have no time. */
     private Finding never(History history, String workload, int number, Set<String> hit, Duration observed) {
         var pods = Pods.at(history, history.injectedAt().orElse(0) + observed.toNanos());
-        var unscheduled = Pods.names(
-                pods.of(workload).stream().filter(pod -> pod.node().isEmpty()).toList());
-        var verdict = observed.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID;
+        var unscheduled = pods.names(
+                pod -> Pods.workload(pod).equals(workload) && pod.node().isEmpty());
         var because = workload + " had " + pods.readyOff(hit, workload) + " of " + number
                 + " pods Ready on other nodes when the fault ended, after " + Words.of(observed)
                 + (unscheduled.isEmpty() ? "" : "; not scheduled: " + String.join(", ", unscheduled));
-        return (unscheduled.isEmpty()
-                        ? Finding.of(this, verdict, observed, because)
-                        : Finding.of(this, verdict, because))
-                .whenBroken(Reason.NEVER_HAPPENED);
+        return unscheduled.isEmpty() ? neverHappened(observed, because) : neverHappenedUntimed(observed, because);
     }
 
     @Override
