@@ -3,7 +3,6 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +69,8 @@ public final class BlindSpots {
         var requests = served.requests();
         var settings = history.began().judging();
         var baseline = LatencyPeriod.baseline(requests, history);
-        var median = LatencyPeriod.percentile(baseline.stream().mapToLong(requests::latency), 50);
-        var tail = LatencyPeriod.percentile(baseline.stream().mapToLong(requests::latency), 99);
+        var median = requests.percentile(baseline, 50);
+        var tail = requests.percentile(baseline, 99);
         var later = later(served);
         var slow = later.stream()
                 .filter(op -> op.ok() && !requests.failed(op))
@@ -104,6 +103,6 @@ public final class BlindSpots {
     }
 
     private Stream<Finding> promised(String... ids) {
-        return findings.stream().filter(finding -> Stream.of(ids).anyMatch(id -> PromiseIds.covers(id, finding.id())));
+        return ImplicitChecks.named(findings, ids);
     }
 }

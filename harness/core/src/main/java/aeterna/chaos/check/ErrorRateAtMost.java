@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -89,7 +88,7 @@ record ErrorRateAtMost(double share) implements Promise {
     }
 
     private Finding measure(History history) {
-        var worst = worst(history, requests -> requests::failed);
+        var worst = worst(history, false);
         var because = (worst.failed().isEmpty()
                         ? worst.client().operation() + " failed"
                         : ClientSymptom.of(worst.client(), worst.failed()))
@@ -99,15 +98,12 @@ record ErrorRateAtMost(double share) implements Promise {
         var finding = Finding.of(this, worst.rate() > share ? Verdict.BROKEN : Verdict.HELD, because)
                 .asStandalone()
                 .whenBroken(Reason.ERRORS);
-        return finding.verdict() == Verdict.HELD
-                        && worst(history, requests -> op -> !op.ok() || requests.failed(op))
-                                        .rate()
-                                > share
+        return finding.verdict() == Verdict.HELD && worst(history, true).rate() > share
                 ? finding.voidedBy(Reason.PROBER_STALLED, "more requests failed while the load generator stalled")
                 : finding;
     }
 
-    private Failures worst(History history, Function<Outages, Predicate<Op>> fails) {
+    private Failures worst(History history, boolean withStalls) {
         var events = FaultEvent.of(history).stream()
                 .filter(event -> !event.removal() || history.scheduled())
                 .mapToLong(FaultEvent::at)
@@ -120,7 +116,7 @@ record ErrorRateAtMost(double share) implements Promise {
                         planned.plus(
                                 observation(requests.client(), history.began().judging())),
                         history.voided().isPresent(),
-                        fails.apply(requests)))
+                        op -> (withStalls && !op.ok()) || requests.failed(op)))
                 .max(Comparator.comparingDouble(Failures::rate))
                 .orElseThrow();
     }

@@ -82,7 +82,8 @@ public final class ImplicitChecks {
         return named(declared, ids).anyMatch(finding -> finding.verdict() == Verdict.BROKEN);
     }
 
-    private static Stream<Finding> named(List<Finding> declared, String... ids) {
+    /** The findings of the promises with these ids, and of their variants. */
+    static Stream<Finding> named(List<Finding> declared, String... ids) {
         return declared.stream().filter(finding -> Stream.of(ids).anyMatch(id -> PromiseIds.covers(id, finding.id())));
     }
 }

@@ -76,8 +76,7 @@ record LatencyAtMost(double percentile, Duration most, LatencyPeriod period) imp
         var unmeasured = new ArrayList<Client>();
         for (var requests : Outages.each(history)) {
             var ops = period.of(requests, history);
-            latencies.put(
-                    requests.client(), LatencyPeriod.percentile(ops.stream().mapToLong(requests::latency), percentile));
+            latencies.put(requests.client(), requests.percentile(ops, percentile));
             if (ops.isEmpty()) {
                 unmeasured.add(requests.client());
             }

@@ -3,7 +3,6 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
@@ -64,12 +63,8 @@ record LatencyRestored() implements Promise {
                         requests,
                         history.began().judging(),
                         rank,
-                        latency(requests, LatencyPeriod.baseline(requests, history), rank)))
+                        requests.percentile(LatencyPeriod.baseline(requests, history), rank)))
                 .filter(percentile -> !percentile.before().isZero());
-    }
-
-    private static Duration latency(Outages requests, List<Op> ops, int rank) {
-        return LatencyPeriod.percentile(ops.stream().mapToLong(requests::latency), rank);
     }
 
     /** One latency percentile of one client. */
@@ -82,7 +77,7 @@ record LatencyRestored() implements Promise {
         /** Its value in the window that ended that many windows before the end. */
         Duration in(int back) {
             var end = requests.judgedUntil() - back * window().toNanos();
-            return latency(requests, requests.due(end - window().toNanos(), end), rank);
+            return requests.percentile(requests.due(end - window().toNanos(), end), rank);
         }
 
         boolean slowFor(int windows) {

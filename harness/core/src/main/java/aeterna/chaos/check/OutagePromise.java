@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** A limit on the outages of clients. They must be observed for that long, and send often enough to measure it. */
 interface OutagePromise extends Promise {
+    /** Why a result is VOID if a stall leaves open on which side of the limit it is. */
+    String STALLED_NEAR_LIMIT = "the load generator stalled, and the limit is within the measurement error";
+
     Duration within();
 
     @Override

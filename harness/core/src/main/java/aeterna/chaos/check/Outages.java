@@ -244,6 +244,11 @@ public final class Outages {
         return waited(op);
     }
 
+    /** A percentile of the {@linkplain #latency latencies} of these requests. */
+    Duration percentile(List<Op> requests, double percentile) {
+        return LatencyPeriod.percentile(requests.stream().mapToLong(this::latency), percentile);
+    }
+
     private long waited(Op op) {
         return op.ended() - op.sent() - stalls.within(op.sent(), op.ended());
     }

@@ -92,11 +92,7 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
         if (verdict == Verdict.HELD && recovery.mayEndAfter(healed + within.toNanos())) {
             return finding.voidedBy(Reason.NO_EVIDENCE, ServiceRecovery.TOO_FEW_ERRORS);
         }
-        return stalled
-                ? finding.voidedBy(
-                        Reason.PROBER_STALLED,
-                        "the load generator stalled, and the limit is within the measurement error")
-                : finding;
+        return stalled ? finding.voidedBy(Reason.PROBER_STALLED, STALLED_NEAR_LIMIT) : finding;
     }
 
     @Override

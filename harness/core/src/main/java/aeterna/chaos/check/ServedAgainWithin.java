@@ -228,7 +228,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
         }
         return Optional.of(
                 switch (judged.reason()) {
-                    case PROBER_STALLED -> "the load generator stalled, and the limit is within the measurement error";
+                    case PROBER_STALLED -> STALLED_NEAR_LIMIT;
                     case ENDED_BY_HEALING ->
                         "the fault was removed before recovery was confirmed. Increase the fault duration, or promise recoveryAfterHealing";
                     default ->

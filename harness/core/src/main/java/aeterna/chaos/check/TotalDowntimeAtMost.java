@@ -33,9 +33,7 @@ record TotalDowntimeAtMost(Duration within) implements OutagePromise {
                         .anyMatch(downtime ->
                                 downtime.measured().plus(downtime.unseen()).compareTo(within) > 0)
                 ? Finding.of(this, Verdict.VOID, worst.measured(), because)
-                        .voidedBy(
-                                Reason.PROBER_STALLED,
-                                "the load generator stalled, and the limit is within the measurement error")
+                        .voidedBy(Reason.PROBER_STALLED, STALLED_NEAR_LIMIT)
                 : Finding.of(this, Verdict.HELD, worst.measured(), because);
     }
 
