@@ -111,7 +111,7 @@ public final class TerminationLogs implements Observer, Evidence {
         if (closed || incarnations.containsKey(incarnation) || incarnations.size() == INCARNATIONS) {
             return Optional.empty();
         }
-        var followed = new Followed(pod, new End(BYTES));
+        var followed = new Followed(pod);
         incarnations.put(incarnation, followed);
         return Optional.of(followed);
     }
@@ -183,23 +183,18 @@ public final class TerminationLogs implements Observer, Evidence {
 
     private static final class Followed {
         final PodStatus pod;
-        final End end;
+        final End end = new End();
         Subscription subscription = () -> {};
 
-        Followed(PodStatus pod, End end) {
+        Followed(PodStatus pod) {
             this.pod = pod;
-            this.end = end;
         }
     }
 
     /** The last bytes of a stream, from the beginning of a line. Thread-safe. */
     private static final class End {
-        private final byte[] ring;
+        private final byte[] ring = new byte[BYTES];
         private long total;
-
-        End(int size) {
-            ring = new byte[size];
-        }
 
         synchronized void add(byte[] piece) {
             for (var one : piece) {

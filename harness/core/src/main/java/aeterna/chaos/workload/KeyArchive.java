@@ -41,7 +41,6 @@ final class KeyArchive {
     private RandomAccessFile file;
 
     private List<LedgerKey> reserved = List.of();
-    private int size;
     private int nextSegment;
     private boolean unwatched;
     private String partialSince = "";
@@ -81,7 +80,6 @@ final class KeyArchive {
         } catch (IOException failed) {
             throw unusable(failed);
         }
-        size += keys.size();
     }
 
     /**
@@ -146,7 +144,7 @@ final class KeyArchive {
     }
 
     synchronized int size() {
-        return size;
+        return segments.stream().mapToInt(Segment::keys).sum();
     }
 
     /** Whether the latest experiment ran without this client, so that nothing checked its keys. */
@@ -172,7 +170,6 @@ final class KeyArchive {
     /** Forgets the experiments whose newest key has expired, by the time of its acknowledgement. */
     synchronized void expire(LongPredicate expired) {
         segments.removeIf(segment -> expired.test(segment.newest()));
-        size = segments.stream().mapToInt(Segment::keys).sum();
     }
 
     /** Forgets the keys that were acknowledged at that moment or later, except the given ones. */
@@ -180,7 +177,6 @@ final class KeyArchive {
         for (var segment : List.copyOf(segments)) {
             if (segment.newest() >= moment) {
                 segments.remove(segment);
-                size -= segment.keys();
                 add(
                         segment.origin(),
                         load(segment).stream()
@@ -215,7 +211,6 @@ final class KeyArchive {
     synchronized void clear() {
         segments.clear();
         reserved = List.of();
-        size = 0;
         partialSince = "";
         try {
             if (file != null) {

@@ -52,7 +52,7 @@ public final class OpenLoop implements Workload {
                 time.eventually(HICCUP, AGAIN, connector::get, made -> true).orElseGet(connector);
         var stream = new Stream(time, recorder, opened);
         recorder.record(new Entry.ClientBegan(time.nanos(), client));
-        stream.begin();
+        stream.schedule(0);
         return stream;
     }
 
@@ -87,10 +87,6 @@ public final class OpenLoop implements Workload {
             origin = time.nanos();
             keys = LedgerKeys.of(client.name(), time.wallTime());
             ledger = new ClientLedger(client, reader, keys.prefix(), time, recorder);
-        }
-
-        void begin() {
-            schedule(0);
         }
 
         private void schedule(long number) {

@@ -82,45 +82,18 @@ record RegisterSelfTest(RegisterClient client, Timekeeper time) {
     private Optional<String> round(RegisterConnector first, RegisterConnector second, String key, KeyWorkload workload)
             throws InterruptedException {
         var steps = new ArrayList<>(List.of(
-                new SelfTestStep(
-                        first, RegisterRequest.read(key), RegisterReply.read(KeyOp.ABSENT), "read a missing key as 0"),
-                new SelfTestStep(first, RegisterRequest.write(key, 7), RegisterReply.stored(true), "set a key"),
-                new SelfTestStep(
-                        second,
-                        RegisterRequest.read(key),
-                        RegisterReply.read(7),
-                        "read the value 7 that another process set"),
-                new SelfTestStep(second, RegisterRequest.write(key, 8), RegisterReply.stored(true), "overwrite a key"),
-                new SelfTestStep(
-                        first,
-                        RegisterRequest.read(key),
-                        RegisterReply.read(8),
-                        "read the value 8 that another process set")));
+                reads(first, key, KeyOp.ABSENT, "read a missing key as 0"),
+                stores(first, RegisterRequest.write(key, 7), true, "set a key"),
+                reads(second, key, 7, "read the value 7 that another process set"),
+                stores(second, RegisterRequest.write(key, 8), true, "overwrite a key"),
+                reads(first, key, 8, "read the value 8 that another process set")));
         if (workload == KeyWorkload.OVERWRITE) {
-            steps.add(new SelfTestStep(
-                    first,
-                    RegisterRequest.delete(key),
-                    RegisterReply.stored(true),
-                    "delete a key, which noRevertedWrites needs"));
-            steps.add(new SelfTestStep(
-                    second, RegisterRequest.read(key), RegisterReply.read(KeyOp.ABSENT), "read a deleted key as 0"));
+            steps.add(stores(first, RegisterRequest.delete(key), true, "delete a key, which noRevertedWrites needs"));
+            steps.add(reads(second, key, KeyOp.ABSENT, "read a deleted key as 0"));
         } else if (client.compares()) {
-            steps.addAll(List.of(
-                    new SelfTestStep(
-                            first,
-                            RegisterRequest.cas(key, 7, 9),
-                            RegisterReply.stored(false),
-                            "refuse a cas with a wrong value"),
-                    new SelfTestStep(
-                            first,
-                            RegisterRequest.cas(key, 8, 10),
-                            RegisterReply.stored(true),
-                            "apply a cas with the right value"),
-                    new SelfTestStep(
-                            second,
-                            RegisterRequest.read(key),
-                            RegisterReply.read(10),
-                            "read the value 10 that a cas set")));
+            steps.add(stores(first, RegisterRequest.cas(key, 7, 9), false, "refuse a cas with a wrong value"));
+            steps.add(stores(first, RegisterRequest.cas(key, 8, 10), true, "apply a cas with the right value"));
+            steps.add(reads(second, key, 10, "read the value 10 that a cas set"));
         }
         for (var step : steps) {
             var reply = await(step.connector(), step.request());
@@ -137,6 +110,14 @@ record RegisterSelfTest(RegisterClient client, Timekeeper time) {
             }
         }
         return Optional.empty();
+    }
+
+    private static SelfTestStep reads(RegisterConnector via, String key, long value, String purpose) {
+        return new SelfTestStep(via, RegisterRequest.read(key), RegisterReply.read(value), purpose);
+    }
+
+    private static SelfTestStep stores(RegisterConnector via, RegisterRequest write, boolean applied, String purpose) {
+        return new SelfTestStep(via, write, RegisterReply.stored(applied), purpose);
     }
 
     private static String described(RegisterRequest request, RegisterReply reply) {

@@ -74,11 +74,7 @@ final class ReplicaCheck implements AutoCloseable {
         }
         try {
             var until = clock.nanos() + STEP.toNanos();
-            if (sample == null) {
-                unfinished = scan(until);
-            } else {
-                unfinished = sample(until);
-            }
+            unfinished = sample == null ? scan(until) : sample(until);
         } finally {
             progress = scans.values().stream().mapToLong(ReplicaScan::answers).sum();
             busy.set(false);
