@@ -116,13 +116,13 @@ public final class Repeatedly implements OneShotFault {
         return faults.stream().flatMap(fault -> fault.requires().stream()).collect(Collectors.toSet());
     }
 
-    /** The lowest floor, because the same fault may be drawn every time. */
     @Override
     @API(status = INTERNAL)
     public Optional<Floor> nodeDetection(Testbed testbed) {
         return faults.stream().findFirst().flatMap(first -> first.nodeDetection(testbed));
     }
 
+    /** The lowest floor, because the same fault may be drawn every time. */
     @Override
     @API(status = INTERNAL)
     public Optional<Floor> floor() {

@@ -74,7 +74,6 @@ public final class Together implements HeldFault {
         return faults.stream().map(fault -> fault.injectionTime(testbed)).reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** The highest floor. Unknown if any part has none, because that part may remove another's target. */
     @Override
     @API(status = INTERNAL)
     public Optional<Floor> nodeDetection(Testbed testbed) {
@@ -83,6 +82,7 @@ public final class Together implements HeldFault {
                 .findFirst();
     }
 
+    /** The highest floor. Unknown if any part has none, because that part may remove another's target. */
     @Override
     @API(status = INTERNAL)
     public Optional<Floor> floor() {
