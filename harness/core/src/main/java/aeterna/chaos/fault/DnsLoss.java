@@ -21,33 +21,24 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
 /** Drops all DNS queries of the target pods. Their other network traffic is not affected. */
 @API(status = STABLE)
-public final class DnsLoss implements HeldFault {
+public final class DnsLoss extends TargetedFault implements HeldFault {
     private static final int DNS = 53;
 
     /** A name that every cluster has. */
     private static final String NAME = "kubernetes.default.svc.cluster.local";
 
-    private final Target target;
-
     private DnsLoss(Target target) {
-        this.target = target;
+        super(target, Capability.TRAFFIC);
     }
 
     /** Blocks DNS for the target pods. */
     public static DnsLoss of(Target target) {
         return new DnsLoss(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.TRAFFIC);
     }
 
     @Override

@@ -12,7 +12,6 @@ import aeterna.chaos.fault.parts.PreparedAct;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
@@ -27,7 +26,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
@@ -37,12 +35,11 @@ import org.apiguardian.api.API;
  * kubectl drain --ignore-daemonsets --delete-emptydir-data}, DaemonSet pods stay and emptyDir data is lost. Rollback uncordons the nodes.
  */
 @API(status = STABLE)
-public final class DrainNode implements HeldFault {
-    private final Target target;
+public final class DrainNode extends TargetedFault implements HeldFault {
     private final Duration deadline;
 
     private DrainNode(Target target, Duration deadline) {
-        this.target = target;
+        super(target, FailureMode.DRAINED, Capability.POD_PROCESSES);
         this.deadline = deadline;
     }
 
@@ -63,18 +60,6 @@ public final class DrainNode implements HeldFault {
     @Deprecated
     public static DrainNode of(Target target, Duration deadline, Timekeeper ignored) {
         return of(target, deadline);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.DRAINED);
     }
 
     @Override

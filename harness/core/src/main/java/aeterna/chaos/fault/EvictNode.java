@@ -11,15 +11,11 @@ import aeterna.chaos.fault.parts.PreparedAct;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.model.testbed.Capability;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -29,30 +25,17 @@ import org.apiguardian.api.API;
  * recreated on another node, stay.
  */
 @API(status = STABLE)
-public final class EvictNode implements OneShotFault {
-    private final Target target;
+public final class EvictNode extends TargetedFault implements OneShotFault {
     private final Duration deadline;
 
     private EvictNode(Target target, Duration deadline) {
-        this.target = target;
+        super(target, FailureMode.DRAINED);
         this.deadline = deadline;
     }
 
     /** Evicts the pods of a node, of a zone's nodes, or of the nodes of pods. Gives up after the timeout. */
     public static EvictNode of(Target nodes, Duration timeout) {
         return new EvictNode(nodes, timeout);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of();
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.DRAINED);
     }
 
     @Override

@@ -17,7 +17,6 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -26,18 +25,17 @@ import org.apiguardian.api.API;
  * Otherwise the run is not applicable, because the fault would fill the host's disk.
  */
 @API(status = STABLE)
-public final class FillVolume implements HeldFault {
+public final class FillVolume extends TargetedFault implements HeldFault {
     /** A larger file system is refused: it is a real disk of this machine. */
     private static final long LARGEST = 8L << 30;
 
     /** A file system keeps a few blocks to itself. */
     private static final long FULL = 1L << 20;
 
-    private final Target target;
     private final String path;
 
     private FillVolume(Target target, String path) {
-        this.target = target;
+        super(target, Capability.VOLUMES);
         this.path = path;
     }
 
@@ -48,12 +46,6 @@ public final class FillVolume implements HeldFault {
      */
     public static FillVolume of(Target target, String path) {
         return new FillVolume(target, path);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.VOLUMES);
     }
 
     @Override

@@ -7,11 +7,8 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.HangingProcesses;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -20,28 +17,14 @@ import org.apiguardian.api.API;
  * kill them, which ends the fault.
  */
 @API(status = STABLE)
-public final class FreezePod implements HeldFault {
-    private final Target target;
-
+public final class FreezePod extends TargetedFault implements HeldFault {
     private FreezePod(Target target) {
-        this.target = target;
+        super(target, FailureMode.HUNG, Capability.POD_PROCESSES);
     }
 
     /** Freezes the target pods. */
     public static FreezePod of(Target target) {
         return new FreezePod(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.HUNG);
     }
 
     @Override

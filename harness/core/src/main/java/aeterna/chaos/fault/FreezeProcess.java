@@ -7,11 +7,8 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.HangingProcesses;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -20,12 +17,11 @@ import org.apiguardian.api.API;
  * running, such as a supervisor that answers the kubelet's probes.
  */
 @API(status = STABLE)
-public final class FreezeProcess implements HeldFault {
-    private final Target target;
+public final class FreezeProcess extends TargetedFault implements HeldFault {
     private final String program;
 
     private FreezeProcess(Target target, String program) {
-        this.target = target;
+        super(target, FailureMode.HUNG_INSIDE, Capability.POD_PROCESSES);
         this.program = program;
     }
 
@@ -36,18 +32,6 @@ public final class FreezeProcess implements HeldFault {
      */
     public static FreezeProcess of(Target target, String program) {
         return new FreezeProcess(target, program);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.HUNG_INSIDE);
     }
 
     @Override

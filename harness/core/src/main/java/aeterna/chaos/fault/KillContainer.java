@@ -11,14 +11,12 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.RestartWitness;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -26,12 +24,11 @@ import org.apiguardian.api.API;
 
 /** Kills all processes of one container at once. The pod stays, and the kubelet restarts the container. */
 @API(status = STABLE)
-public final class KillContainer implements OneShotFault {
-    private final Target target;
+public final class KillContainer extends TargetedFault implements OneShotFault {
     private final String container;
 
     private KillContainer(Target target, String container) {
-        this.target = target;
+        super(target, FailureMode.RESTARTED, Capability.POD_PROCESSES);
         this.container = container;
     }
 
@@ -42,18 +39,6 @@ public final class KillContainer implements OneShotFault {
      */
     public static KillContainer of(Target target, String container) {
         return new KillContainer(target, container);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.RESTARTED);
     }
 
     @Override

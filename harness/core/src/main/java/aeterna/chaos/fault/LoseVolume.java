@@ -11,7 +11,6 @@ import aeterna.chaos.fault.parts.PreparedAct;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
@@ -21,35 +20,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
 /** Deletes a pod's PersistentVolumeClaims and kills the pod. Its controller recreates it with empty volumes. */
 @API(status = STABLE)
-public final class LoseVolume implements OneShotFault {
-    private final Target target;
-
+public final class LoseVolume extends TargetedFault implements OneShotFault {
     private LoseVolume(Target target) {
-        this.target = target;
+        super(target, FailureMode.ABRUPT, Capability.POD_PROCESSES);
     }
 
     /** Deletes the volumes of the target pods. */
     public static LoseVolume of(Target target) {
         return new LoseVolume(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.ABRUPT);
     }
 
     private record Claim(String namespace, String name, String uid) {}

@@ -8,33 +8,16 @@ import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.Optional;
-import java.util.Set;
 
 /** A fault after which the target's nodes stop responding, so that recovery waits for Kubernetes to notice. */
-abstract class NodeOutage implements HeldFault {
-    final Target target;
-    private final FailureMode mode;
-    private final Set<Capability> requires;
-
+abstract class NodeOutage extends TargetedFault implements HeldFault {
     NodeOutage(Target target, FailureMode mode, Capability... requires) {
-        this.target = target;
-        this.mode = mode;
-        this.requires = Set.of(requires);
-    }
-
-    @Override
-    public Set<Capability> requires() {
-        return requires;
+        super(target, mode, requires);
     }
 
     @Override
     public Optional<Floor> nodeDetection(Testbed testbed) {
         var timers = new EffectiveNodeTimers(testbed.cluster()).read();
         return Optional.of(LostZone.after(FailureMode.SILENT, timers).least());
-    }
-
-    @Override
-    public Optional<Floor> floor() {
-        return target.floor(mode);
     }
 }

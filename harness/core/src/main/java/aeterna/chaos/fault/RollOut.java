@@ -26,22 +26,14 @@ import org.apiguardian.api.API;
  * revision is left.
  */
 @API(status = STABLE)
-public final class RollOut implements OneShotFault {
-    private final Target target;
-
+public final class RollOut extends TargetedFault implements OneShotFault {
     private RollOut(Target target) {
-        this.target = target;
+        super(target, Capability.POD_PROCESSES);
     }
 
     /** Restarts the Deployment, StatefulSet or DaemonSet that owns the target pods. */
     public static RollOut of(Target pods) {
         return new RollOut(pods);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override

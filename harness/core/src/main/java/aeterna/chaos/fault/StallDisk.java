@@ -10,7 +10,6 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -19,12 +18,11 @@ import org.apiguardian.api.API;
  * killed until the fault is removed.
  */
 @API(status = STABLE)
-public final class StallDisk implements HeldFault {
-    private final Target target;
+public final class StallDisk extends TargetedFault implements HeldFault {
     private final Optional<String> path;
 
     private StallDisk(Target target, Optional<String> path) {
-        this.target = target;
+        super(target, Capability.VOLUMES);
         this.path = path;
     }
 
@@ -40,12 +38,6 @@ public final class StallDisk implements HeldFault {
      */
     public static StallDisk of(Target target, String path) {
         return new StallDisk(target, Optional.of(path));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.VOLUMES);
     }
 
     @Override

@@ -24,13 +24,12 @@ import org.apiguardian.api.API;
 
 /** Limits a node's CPU and runs busy threads that compete for it. The limit protects the host and the other nodes. */
 @API(status = STABLE)
-public final class StressCpu implements HeldFault {
-    private final Target target;
+public final class StressCpu extends TargetedFault implements HeldFault {
     private final int threads;
     private final int millicores;
 
     private StressCpu(Target target, int threads, int millicores) {
-        this.target = target;
+        super(target, Capability.STRAIN);
         this.threads = threads;
         this.millicores = millicores;
     }
@@ -47,12 +46,6 @@ public final class StressCpu implements HeldFault {
             throw new IllegalArgumentException("CPU stress needs 1 to 64 threads and 50 to 64000 millicores");
         }
         return new StressCpu(target, threads, millicores);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.STRAIN);
     }
 
     @Override

@@ -24,15 +24,14 @@ import org.apiguardian.api.API;
 
 /** Allocates memory on a node. The fault is refused if the host would have less than 2 GiB left. */
 @API(status = STABLE)
-public final class StressMemory implements HeldFault {
+public final class StressMemory extends TargetedFault implements HeldFault {
     /** The memory that must remain available on the host. */
     private static final long SPARE = 2L << 30;
 
-    private final Target target;
     private final int mebibytes;
 
     private StressMemory(Target target, int mebibytes) {
-        this.target = target;
+        super(target, Capability.STRAIN);
         this.mebibytes = mebibytes;
     }
 
@@ -47,12 +46,6 @@ public final class StressMemory implements HeldFault {
             throw new IllegalArgumentException("memory stress needs 64 to 65536 MiB");
         }
         return new StressMemory(target, mebibytes);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.STRAIN);
     }
 
     @Override

@@ -12,10 +12,8 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Target;
-import aeterna.chaos.model.testbed.Capability;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
@@ -25,13 +23,12 @@ import org.apiguardian.api.API;
  * rows.
  */
 @API(status = STABLE)
-public final class TruncateTable implements OneShotFault {
-    private final Target target;
+public final class TruncateTable extends TargetedFault implements OneShotFault {
     private final String database;
     private final String table;
 
     private TruncateTable(Target target, String database, String table) {
-        this.target = target;
+        super(target);
         this.database = database;
         this.table = table;
     }
@@ -48,12 +45,6 @@ public final class TruncateTable implements OneShotFault {
                     "invalid table name '" + table + "': use lowercase letters, digits and underscores");
         }
         return new TruncateTable(primary, database, table);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of();
     }
 
     @Override
