@@ -194,9 +194,7 @@ final class StackDeployer {
     private List<String> refusedOf(List<String> manifests) {
         var left = new ArrayList<String>();
         for (var manifest : manifests) {
-            try {
-                cluster.apply(manifest);
-            } catch (Problem notYet) {
+            if (!succeeds(() -> cluster.apply(manifest))) {
                 left.add(manifest);
             }
         }

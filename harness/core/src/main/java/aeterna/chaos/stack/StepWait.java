@@ -1,5 +1,6 @@
 package aeterna.chaos.stack;
 
+import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 public final class StepWait {
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    private final StackSettings settings;
+    private final Cluster cluster;
     private final Timekeeper clock;
     private final List<String> namespaces;
     private final Yaml place;
@@ -35,7 +36,7 @@ public final class StepWait {
      * @param place the step's position in the stack file
      */
     public StepWait(StackSettings settings, StartupScope scope, Yaml place, Duration limit, Progress.Step shown) {
-        this.settings = settings;
+        cluster = settings.testbed().cluster();
         namespaces = scope.namespaces();
         ignored = scope.ignored();
         this.place = place;
@@ -46,7 +47,7 @@ public final class StepWait {
         pulls = new ImagePulls(
                 settings.testbed(), namespaces.stream().findFirst().orElse("default"), clock);
         refused = namespaces.stream()
-                .map(namespace -> new RefusedPods(settings.testbed().cluster(), namespace, clock))
+                .map(namespace -> new RefusedPods(cluster, namespace, clock))
                 .toList();
         stuck = new StuckPods(settings.testbed(), scope, clock);
     }
@@ -65,13 +66,11 @@ public final class StepWait {
                         place.text() + " was not ready after " + DurationText.of(limit) + ": " + still.orElseThrow()
                                 + namespaces.stream()
                                         .map(namespace -> "\nin the namespace " + namespace + ":\n"
-                                                + StackDeployer.diagnosis(
-                                                        settings.testbed().cluster(), namespace, ExpectedIssues.none()))
+                                                + StackDeployer.diagnosis(cluster, namespace, ExpectedIssues.none()))
                                         .collect(Collectors.joining()),
                         "Fix the reported cause, or raise the entry's 'timeout'."
                                 + namespaces.stream()
-                                        .map(namespace -> StackDeployer.standbyAdvice(
-                                                settings.testbed().cluster(), namespace))
+                                        .map(namespace -> StackDeployer.standbyAdvice(cluster, namespace))
                                         .collect(Collectors.joining()));
             }
             pause();
@@ -93,7 +92,7 @@ public final class StepWait {
         } catch (Problem lasting) {
             throw lasting;
         } catch (RuntimeException unanswered) {
-            if (!settings.testbed().cluster().isTransient(unanswered)) {
+            if (!cluster.isTransient(unanswered)) {
                 throw unanswered;
             }
             return Optional.of("the check failed: " + unanswered.getMessage());
