@@ -48,15 +48,13 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
                 .filter(node -> power(containers.get(node)) != Power.OFF)
                 .toList();
         var cables = links("state", running, containers);
-        var links = cables.links();
-        var frozen = cables.frozen();
         return topology.nodes().stream()
                 .map(Node::name)
                 .map(node -> new Machine(
                         node,
                         own.address(node, containers.get(node)),
-                        frozen.contains(node) ? Power.FROZEN : power(containers.get(node)),
-                        links.getOrDefault(node, Network.UNKNOWN)))
+                        cables.frozen().contains(node) ? Power.FROZEN : power(containers.get(node)),
+                        cables.links().getOrDefault(node, Network.UNKNOWN)))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.HostConfig;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +76,20 @@ public final class Netops implements AutoCloseable {
         return nodes;
     }
 
+    /** These nodes by the ids of their containers. */
+    Map<String, String> containers(Collection<String> nodes) {
+        var all = nodes();
+        var containers = new HashMap<String, String>();
+        nodes.forEach(node -> containers.put(container(all, node), node));
+        return containers;
+    }
+
     /** The full id of a node's container. */
+    String container(String node) {
+        return container(nodes(), node);
+    }
+
+    /** The same, from the result of {@link #nodes}. */
     static String container(Map<String, String> nodes, String node) {
         return Optional.ofNullable(nodes.get(node))
                 .orElseThrow(
@@ -83,7 +97,7 @@ public final class Netops implements AutoCloseable {
     }
 
     /** The program's options that name all of these containers. */
-    static Stream<String> named(Stream<String> containers) {
+    private static Stream<String> named(Stream<String> containers) {
         return containers.flatMap(id -> Stream.of("--container", id));
     }
 

@@ -57,10 +57,8 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
     /** Runs a command to completion, or starts it detached. Returns one JSON object per output line. */
     List<JsonNode> ask(List<String> command, boolean detached, Duration timeout) throws InterruptedException {
         var lines = new ArrayList<JsonNode>();
-        var running = begin(
-                Map.of("id", last.incrementAndGet(), "arguments", command, "detached", detached),
-                command.get(0),
-                answer -> lines.add(answer.get("line")));
+        var question = Map.of("id", last.incrementAndGet(), "arguments", command, "detached", detached);
+        var running = begin(question, command.get(0), lines::add);
         try {
             running.ended().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return lines;
@@ -80,10 +78,7 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
      * @param trouble receives the reason if the command fails
      */
     Subscription follow(List<String> command, Consumer<JsonNode> lines, Consumer<String> trouble) {
-        var running = begin(
-                Map.of("id", last.incrementAndGet(), "arguments", command),
-                command.get(0),
-                answer -> lines.accept(answer.get("line")));
+        var running = begin(Map.of("id", last.incrementAndGet(), "arguments", command), command.get(0), lines);
         var told = running.ended().whenComplete((nothing, failure) -> {
             pending.remove(running.id());
             if (failure != null) {
@@ -97,7 +92,7 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
         };
     }
 
-    private Pending begin(Map<String, Object> question, String what, Consumer<JsonNode> lines) {
+    private Pending begin(Map<String, ?> question, String what, Consumer<JsonNode> lines) {
         var asked = new Pending((Long) question.get("id"), what, lines, new CompletableFuture<>());
         pending.put(asked.id(), asked);
         questions.add(JSON.writeValueAsString(question));
@@ -132,7 +127,7 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
             return; // The caller has timed out.
         }
         if (!answer.path("ended").asBoolean(false)) {
-            asked.lines().accept(answer);
+            asked.lines().accept(answer.get("line"));
         } else if (answer.get("code").asInt() == 0) {
             asked.ended().complete(null);
         } else {
@@ -165,7 +160,7 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
                                 + asked.what() + ": " + String.join("", trouble).strip())));
     }
 
-    private static Problem unanswered(String what) {
+    static Problem unanswered(String what) {
         return new Problem(what, "Check that the testbed's containers are running with `./chaos status`.");
     }
 

@@ -4,7 +4,6 @@ import aeterna.chaos.cluster.Prober.HeldConnections;
 import aeterna.chaos.cluster.Prober.Reached;
 import aeterna.chaos.cluster.docker.DockerEngine;
 import aeterna.chaos.cluster.state.Subscription;
-import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,7 +42,7 @@ final class NetopsConnections implements HeldConnections {
             var held = new NetopsConnections(netops, attempts, count);
             if (!held.attempted.await(Netops.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 held.close();
-                throw problem("netops hold timed out");
+                throw NetopsChannel.unanswered("netops hold timed out");
             }
             return held;
         });
@@ -53,13 +52,9 @@ final class NetopsConnections implements HeldConnections {
     public List<Reached> states() {
         // Without netops, nothing would report the end of a connection.
         if (failure != null) {
-            throw problem(failure);
+            throw NetopsChannel.unanswered(failure);
         }
         return List.copyOf(states.values());
-    }
-
-    private static Problem problem(String what) {
-        return new Problem(what, "Check that the testbed's containers are running with `./chaos status`.");
     }
 
     @Override

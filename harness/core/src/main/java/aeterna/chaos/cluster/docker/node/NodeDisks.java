@@ -37,7 +37,7 @@ public final class NodeDisks implements Disks {
 
     @Override
     public DiskLayout layout(Collection<String> nodes) {
-        var containers = containers(nodes);
+        var containers = netops.containers(nodes);
         var disks = new ArrayList<Disk>();
         var mounts = new ArrayList<DataMount>();
         for (var line : netops.runOn(containers.keySet(), "volumes")) {
@@ -57,7 +57,7 @@ public final class NodeDisks implements Disks {
     @Override
     public CutDisks cutPower(Collection<String> nodes) {
         var workers = machines.workers(nodes);
-        var containers = containers(nodes);
+        var containers = netops.containers(nodes);
         collected.keySet().removeIf(disk -> nodes.contains(disk.node()));
         machines.suppressArpErrors();
         var report = netops.runOn(containers.keySet(), "powercut", "cut").get(0);
@@ -70,7 +70,7 @@ public final class NodeDisks implements Disks {
 
     @Override
     public void collectCanaries(Collection<String> nodes) {
-        containers(nodes).forEach((id, node) -> {
+        netops.containers(nodes).forEach((id, node) -> {
             var report = onceMounted(id, node);
             // A second rollback finds none, which must not replace what the first one found.
             report.get("canaries")
@@ -123,24 +123,20 @@ public final class NodeDisks implements Disks {
     }
 
     private void onVolume(String verb, Disk disk, Duration delay) {
-        var container = Netops.container(netops.nodes(), disk.node());
+        var container = netops.container(disk.node());
         netops.run(Stream.of(
                 "stall", verb, "--container", container, "--volume", disk.name(), "--delay", delay.toMillis() + "ms"));
     }
 
     @Override
     public Map<Disk, Boolean> blockedWrites() {
-        return probe(Duration.ZERO);
+        // To netops, a stall is a delay of zero.
+        return delayedWrites(Duration.ZERO);
     }
 
     @Override
     public Map<Disk, Boolean> delayedWrites(Duration delay) {
-        return probe(delay);
-    }
-
-    /** To netops, a stall is a delay of zero. */
-    private Map<Disk, Boolean> probe(Duration delay) {
-        var containers = containers(netops.running().keySet());
+        var containers = netops.containers(netops.running().keySet());
         var blocked = new HashMap<Disk, Boolean>();
         for (var line : netops.runOn(containers.keySet(), "stall", "probe", "--delay", delay.toMillis() + "ms")) {
             blocked.put(
@@ -150,13 +146,5 @@ public final class NodeDisks implements Disks {
                     line.get("blocked").asBoolean());
         }
         return blocked;
-    }
-
-    /** The nodes by the ids of their containers. */
-    private Map<String, String> containers(Collection<String> nodes) {
-        var all = netops.nodes();
-        var containers = new HashMap<String, String>();
-        nodes.forEach(node -> containers.put(Netops.container(all, node), node));
-        return containers;
     }
 }

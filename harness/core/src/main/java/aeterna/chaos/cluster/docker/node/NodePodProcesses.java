@@ -67,7 +67,7 @@ public record NodePodProcesses(Netops netops) implements PodProcesses {
     }
 
     private void act(String verb, Place pod, Stream<String> more) {
-        var container = Netops.container(netops.nodes(), pod.node());
+        var container = netops.container(pod.node());
         netops.run(Stream.concat(Stream.of("pod", verb, "--container", container, "--pod", pod.podUid()), more));
     }
 }

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Place;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ public record NodeStress(Netops netops) implements Strain {
     public void stressCpu(String tag, Collection<String> nodes, int threads, int millicores) {
         var containers = netops.nodes();
         // Set the limit first, or the busy threads would starve the whole host.
-        limit(nodes.stream().map(node -> Netops.container(containers, node)), millicores);
+        limit(nodes.stream().map(node -> Netops.container(containers, node)).toList(), millicores);
         nodes.forEach(node -> start(tag, Netops.container(containers, node), "--cores", threads));
     }
 
@@ -41,20 +42,10 @@ public record NodeStress(Netops netops) implements Strain {
     }
 
     private void hold(String tag, Place pod, String container, String... load) {
-        var node = Netops.container(netops.nodes(), pod.node());
-        netops.start(Stream.concat(
-                Stream.of(
-                        "stress",
-                        "hold",
-                        "--tag",
-                        tag,
-                        "--container",
-                        node,
-                        "--pod",
-                        pod.podUid(),
-                        "--member",
-                        container),
-                Stream.of(load)));
+        var node = netops.container(pod.node());
+        var command = Stream.of(
+                "stress", "hold", "--tag", tag, "--container", node, "--pod", pod.podUid(), "--member", container);
+        netops.start(Stream.concat(command, Stream.of(load)));
     }
 
     @Override
@@ -81,9 +72,8 @@ public record NodeStress(Netops netops) implements Strain {
         netops.start(Stream.of("burn", "--tag", tag, "--container", container, what, Integer.toString(howMuch)));
     }
 
-    private void limit(Stream<String> containers, int millicores) {
-        netops.run(Stream.concat(
-                Stream.of("load", "limit", "--millicores", Integer.toString(millicores)), Netops.named(containers)));
+    private void limit(List<String> containers, int millicores) {
+        netops.runOn(containers, "load", "limit", "--millicores", Integer.toString(millicores));
     }
 
     @Override
@@ -95,7 +85,7 @@ public record NodeStress(Netops netops) implements Strain {
                 .map(containers::get)
                 .toList();
         if (!limited.isEmpty()) {
-            limit(limited.stream(), 0);
+            limit(limited, 0);
         }
     }
 

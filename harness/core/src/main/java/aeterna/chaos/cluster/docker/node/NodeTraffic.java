@@ -32,14 +32,7 @@ public record NodeTraffic(Netops netops) implements Traffic {
 
     @Override
     public void block(String tag, Collection<Flow> flows) {
-        var nodes = netops.nodes();
-        var wanted = new ArrayList<Map<String, Object>>();
-        byPlace(flows)
-                .forEach((place, there) -> wanted.add(Map.of(
-                        "container", Netops.container(nodes, place.node()),
-                        "pod", place.podUid(),
-                        "rules", rules(there, List.of(Map.of("act", "drop"))))));
-        set(tag, wanted);
+        set(tag, netops.nodes(), byPlace(flows), List.of(Map.of("act", "drop")), Map.of());
     }
 
     @Override
@@ -63,21 +56,27 @@ public record NodeTraffic(Netops netops) implements Traffic {
                                     how.jitter().toMillis() + "ms"),
                             place.podUid().isEmpty() ? Stream.of() : Stream.of("--pod", place.podUid()))));
         }
-        var shape = shape(how);
+        set(tag, nodes, places, acts(tag, how), shape(how));
+    }
+
+    private void set(
+            String tag,
+            Map<String, String> nodes,
+            Map<Place, List<Flow>> places,
+            List<Map<String, Object>> acts,
+            Map<String, Object> shape) {
         var wanted = new ArrayList<Map<String, Object>>();
         places.forEach((place, there) -> {
             var entry = new LinkedHashMap<String, Object>();
             entry.put("container", Netops.container(nodes, place.node()));
-            if (!place.podUid().isEmpty()) {
-                entry.put("pod", place.podUid());
-            }
-            entry.put("rules", rules(there, acts(tag, how)));
+            entry.put("pod", place.podUid());
+            entry.put("rules", rules(there, acts));
             if (!shape.isEmpty()) {
                 entry.put("shape", shape);
             }
             wanted.add(entry);
         });
-        set(tag, wanted);
+        netops.run(Stream.of("traffic", "set", "--tag", tag, "--wanted", JSON.writeValueAsString(wanted)));
     }
 
     private static List<Map<String, Object>> rules(List<Flow> flows, List<Map<String, Object>> acts) {
@@ -135,10 +134,6 @@ public record NodeTraffic(Netops netops) implements Traffic {
         rule.put("protocol", flow.protocol());
         rule.put("port", flow.port());
         return rule;
-    }
-
-    private void set(String tag, List<? extends Map<String, Object>> places) {
-        netops.run(Stream.of("traffic", "set", "--tag", tag, "--wanted", JSON.writeValueAsString(places)));
     }
 
     @Override

@@ -7,20 +7,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Skews clocks by changing the vDSO of each process. Thread-safe. */
 public record PodClocks(Netops netops) implements Clocks {
     @Override
     public void skew(Place pod, Duration offset) {
-        netops.runOn(
-                List.of(Netops.container(netops.nodes(), pod.node())),
-                "skew",
-                "set",
-                "--pod",
-                pod.podUid(),
-                "--offset",
-                offset.toMillis() + "ms");
+        var node = List.of(netops.container(pod.node()));
+        netops.runOn(node, "skew", "set", "--pod", pod.podUid(), "--offset", offset.toMillis() + "ms");
     }
 
     @Override
@@ -30,9 +23,7 @@ public record PodClocks(Netops netops) implements Clocks {
 
     @Override
     public Map<Place, Map<Integer, Duration>> look(Collection<String> nodes) {
-        var all = netops.nodes();
-        var names =
-                nodes.stream().distinct().collect(Collectors.toMap(node -> Netops.container(all, node), node -> node));
+        var names = netops.containers(nodes);
         var clocks = new HashMap<Place, Map<Integer, Duration>>();
         for (var line : netops.runOn(names.keySet(), "skew", "look")) {
             var place = new Place(

@@ -27,14 +27,7 @@ public record PodVolumes(Netops netops) implements Volumes {
     }
 
     private Stream<String> arguments(String verb, Place pod, String path) {
-        return Stream.of(
-                "disk",
-                verb,
-                "--container",
-                Netops.container(netops.nodes(), pod.node()),
-                "--pod",
-                pod.podUid(),
-                "--path",
-                path);
+        var node = netops.container(pod.node());
+        return Stream.of("disk", verb, "--container", node, "--pod", pod.podUid(), "--path", path);
     }
 }
