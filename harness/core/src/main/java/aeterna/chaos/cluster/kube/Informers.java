@@ -8,6 +8,7 @@ import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -31,15 +32,18 @@ final class Informers {
      *
      * @param what the resource, such as {@code pods}
      * @param status converts an object for the listener
-     * @param gone receives a deleted object's last known state, and whether the delete event was missed
+     * @param deleted the status to report for a deleted object of that name
      */
-    static <T, S> Subscription listen(
+    private static <T extends HasMetadata, S> Subscription listen(
             SharedIndexInformer<T> informer,
             String what,
             Function<T, S> status,
-            BiConsumer<T, Boolean> gone,
+            Function<String, S> deleted,
             ChangeListener<S> listener) {
-        informer.addEventHandler(handler(status, gone, listener));
+        informer.addEventHandler(handler(
+                object -> listener.seen(status.apply(object)),
+                (object, missed) ->
+                        listener.seen(deleted.apply(object.getMetadata().getName()))));
         informer.exceptionHandler((started, failed) -> {
             listener.missed(broken(what, failed));
             return true;
@@ -48,17 +52,17 @@ final class Informers {
         return informer::close;
     }
 
-    static <T, S> ResourceEventHandler<T> handler(
-            Function<T, S> status, BiConsumer<T, Boolean> gone, ChangeListener<S> listener) {
+    /** @param gone receives a deleted object's last known state, and whether the delete event was missed */
+    static <T> ResourceEventHandler<T> handler(Consumer<T> seen, BiConsumer<T, Boolean> gone) {
         return new ResourceEventHandler<T>() {
             @Override
             public void onAdd(T object) {
-                listener.seen(status.apply(object));
+                seen.accept(object);
             }
 
             @Override
             public void onUpdate(T before, T object) {
-                listener.seen(status.apply(object));
+                seen.accept(object);
             }
 
             @Override
@@ -77,8 +81,7 @@ final class Informers {
                 client.endpoints().inNamespace(namespace).runnableInformer(0),
                 "endpoints",
                 Informers::endpointsStatus,
-                (endpoints, missed) -> listener.seen(
-                        new EndpointsStatus(endpoints.getMetadata().getName(), List.of())),
+                name -> new EndpointsStatus(name, List.of()),
                 listener);
     }
 
@@ -103,8 +106,7 @@ final class Informers {
                 client.discovery().v1().endpointSlices().inNamespace(namespace).runnableInformer(0),
                 "EndpointSlices",
                 Informers::sliceStatus,
-                (slice, missed) -> listener.seen(
-                        new EndpointSliceStatus(slice.getMetadata().getName(), "", List.of())),
+                name -> new EndpointSliceStatus(name, "", List.of()),
                 listener);
     }
 
@@ -129,19 +131,9 @@ final class Informers {
                 .inAnyNamespace()
                 .withoutField("type", "helm.sh/release.v1")
                 .runnableInformer(0);
-        informer.addEventHandler(handler(
-                secret ->
-                        Yaml.parse("Secret", client.getKubernetesSerialization().asJson(secret)),
-                (secret, missed) -> {},
-                new ChangeListener<Yaml>() {
-                    @Override
-                    public void seen(Yaml secret) {
-                        listener.accept(secret);
-                    }
-
-                    @Override
-                    public void missed(String why) {}
-                }));
+        var json = client.getKubernetesSerialization();
+        informer.addEventHandler(
+                handler(secret -> listener.accept(Yaml.parse("Secret", json.asJson(secret))), (secret, missed) -> {}));
         // A fault may stop the API server. A failure at the start is reported instead.
         informer.exceptionHandler((started, failed) -> started);
         informer.run();
@@ -153,8 +145,7 @@ final class Informers {
                 client.leases().inNamespace(namespace).runnableInformer(0),
                 "leases",
                 Informers::leaseStatus,
-                (lease, missed) ->
-                        listener.seen(new LeaseStatus(lease.getMetadata().getName(), "", "", Duration.ZERO)),
+                name -> new LeaseStatus(name, "", "", Duration.ZERO),
                 listener);
     }
 

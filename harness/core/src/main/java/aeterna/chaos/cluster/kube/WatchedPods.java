@@ -50,7 +50,8 @@ final class WatchedPods implements PodView {
 
     @Override
     public Subscription watchPods(PodListener listener) {
-        var handler = Informers.handler(PodReader::status, (pod, missed) -> gone(listener, pod, missed), listener);
+        var handler = Informers.<Pod>handler(
+                pod -> listener.seen(PodReader.status(pod)), (pod, missed) -> gone(listener, pod, missed));
         listeners.add(listener);
         informer.addEventHandler(handler);
         return () -> {
