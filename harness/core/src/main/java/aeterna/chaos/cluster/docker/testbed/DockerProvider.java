@@ -20,6 +20,7 @@ import aeterna.chaos.cluster.docker.node.NodePodProcesses;
 import aeterna.chaos.cluster.docker.node.NodeProber;
 import aeterna.chaos.cluster.docker.node.NodeStress;
 import aeterna.chaos.cluster.docker.node.NodeTraffic;
+import aeterna.chaos.cluster.docker.node.PodClocks;
 import aeterna.chaos.cluster.docker.node.PodVolumes;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
@@ -106,6 +107,7 @@ public final class DockerProvider implements Provider {
         var nodes = new VerifiedNodes(engine, testbed, topology, identity);
         var netops = netops(testbed, nodes);
         var host = engine.address().host();
+        var apiAddress = host + ":" + topology.apiPort();
         var machines = new DockerMachines(engine, testbed, topology, nodes, netops);
         return new DockerTestbed(
                 distribution.name(),
@@ -116,13 +118,7 @@ public final class DockerProvider implements Provider {
                 BridgeAddress.of(server, testbed),
                 server.getLabels().containsKey(Labels.RECIPE),
                 distribution,
-                new ApiAccess(
-                        engine,
-                        distribution,
-                        server.getId(),
-                        host + ":" + topology.apiPort(),
-                        connect,
-                        kubeconfig(testbed)),
+                new ApiAccess(() -> readKubeconfig(server, distribution, apiAddress), connect, kubeconfig(testbed)),
                 machines,
                 new NodePodProcesses(netops),
                 new NodeTraffic(netops),
@@ -133,8 +129,19 @@ public final class DockerProvider implements Provider {
                 new ContainerResidue(engine, testbed, nodes, netops),
                 netops,
                 new RegistryMirror(engine, testbed, time),
-                new DockerUserContainers(engine, testbed, server.getId(), blueprints.get(0)),
+                Optional.of(new DockerUserContainers(engine, testbed, server.getId(), blueprints.get(0))),
+                new PodClocks(netops),
                 new ConcurrentLinkedQueue<>());
+    }
+
+    /** @param address where this machine reaches the API, such as {@code 127.0.0.1:6443} */
+    private String readKubeconfig(Container server, Distribution distribution, String address) {
+        return engine.file(server.getId(), distribution.kubeconfig())
+                .orElseThrow(() -> new Problem(
+                        "the testbed's control plane has no " + distribution.kubeconfig()
+                                + ": its API server never started",
+                        "Recreate the testbed with `./chaos up`."))
+                .replaceFirst("server: https://\\S+", "server: https://" + address);
     }
 
     private Netops netops(String testbed, VerifiedNodes nodes) {
@@ -173,7 +180,8 @@ public final class DockerProvider implements Provider {
     }
 
     private Optional<String> whyNotReusable(TestbedRequest request, List<Container> there) {
-        var other = controlPlane(there).map(this::provider).filter(made -> !made.equals(request.provider()));
+        var server = controlPlane(there);
+        var other = server.map(this::provider).filter(made -> !made.equals(request.provider()));
         if (other.isPresent()) {
             return Optional.of("it was created by " + other.get());
         }
@@ -194,18 +202,15 @@ public final class DockerProvider implements Provider {
                 return Optional.of("it is incomplete, " + node.name() + " is missing");
             }
         }
-        boolean serving = controlPlane(there)
-                        .filter(server -> server.getState().equals("running"))
-                        .isPresent()
+        boolean serving = server.isPresent()
+                && server.get().getState().equals("running")
                 && there.stream()
                         .anyMatch(container -> container.getState().equals("running")
                                 && "registry".equals(container.getLabels().get(Labels.ROLE)));
         if (!serving) {
             return Optional.of("its control plane or registry is not running");
         }
-        boolean complete = controlPlane(there)
-                .filter(server -> engine.file(server.getId(), Identity.FILE).isPresent())
-                .isPresent();
+        boolean complete = engine.file(server.get().getId(), Identity.FILE).isPresent();
         return complete ? Optional.empty() : Optional.of("it is incomplete, its creation was interrupted");
     }
 

@@ -19,7 +19,6 @@ import aeterna.chaos.cluster.docker.Identity;
 import aeterna.chaos.cluster.docker.node.Netops;
 import aeterna.chaos.cluster.docker.node.NodeConnections;
 import aeterna.chaos.cluster.docker.node.NodeCpuWaits;
-import aeterna.chaos.cluster.docker.node.PodClocks;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -56,7 +55,8 @@ record DockerTestbed(
         NodeResidue nodeResidue,
         Netops netops,
         RegistryMirror registry,
-        UserContainers containers,
+        Optional<UserContainers> userContainers,
+        Clocks clocks,
         Queue<Runnable> closing)
         implements Testbed {
     @Override
@@ -97,11 +97,6 @@ record DockerTestbed(
     }
 
     @Override
-    public Clocks clocks() {
-        return new PodClocks(netops);
-    }
-
-    @Override
     public List<PodSocket> sockets(Collection<String> nodes) {
         return NodeConnections.sockets(netops, nodes);
     }
@@ -109,11 +104,6 @@ record DockerTestbed(
     @Override
     public List<TrackedConnection> connections() {
         return NodeConnections.of(netops);
-    }
-
-    @Override
-    public Optional<UserContainers> userContainers() {
-        return Optional.of(containers);
     }
 
     @Override

@@ -71,6 +71,7 @@ public final class NewTestbed {
     private final Progress progress;
     private final Timekeeper time;
     private final Runnable remove;
+    private final RegistryMirror registry;
 
     /** The pending container starts, except the control plane's, which keeps waiting for its API even after removal. */
     private final List<CompletableFuture<Void>> starts = new CopyOnWriteArrayList<>();
@@ -82,6 +83,7 @@ public final class NewTestbed {
         this.progress = progress;
         this.time = time;
         this.remove = remove;
+        this.registry = new RegistryMirror(engine, request.name(), time);
     }
 
     /** @param find opens the new testbed once its API server responds */
@@ -200,7 +202,7 @@ public final class NewTestbed {
         }
         var names = Stream.concat(
                 request.topology().nodes().stream().map(node -> NodeContainer.name(request.name(), node.name())),
-                Stream.of(RegistryMirror.containerName(request.name())));
+                Stream.of(registry.container()));
         names.forEach(name -> engine.named(name).ifPresent(foreign -> {
             throw new Problem(
                     "a container named " + name + " already exists and was not created by this harness (image "
@@ -238,9 +240,8 @@ public final class NewTestbed {
     private void startRegistry(Map<String, String> labels, Addresses addresses) {
         var own = new HashMap<>(labels);
         own.put(Labels.ROLE, "registry");
-        var mirror = new RegistryMirror(engine, request.name(), time);
-        mirror.start(own, parts.materials().registry(), request.name(), addresses.registry());
-        mirror.fill(parts.materials().inCluster(), progress);
+        registry.start(own, parts.materials().registry(), addresses.registry());
+        registry.fill(parts.materials().inCluster(), progress);
     }
 
     private static CompletableFuture<Void> inParallel(Runnable act) {

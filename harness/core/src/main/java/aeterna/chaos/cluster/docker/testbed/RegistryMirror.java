@@ -38,7 +38,7 @@ import tools.jackson.databind.JsonNode;
  * <p>Images are kept by id in a volume that outlives testbeds, so each is uploaded once per machine. Tags belong to one testbed: neither an
  * earlier testbed nor a concurrent one decides which build a tag stands for.
  */
-final class RegistryMirror {
+record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
     /** Outlives testbeds, and is removed with the images. */
     static final String VOLUME = "aeterna-chaos-registry";
 
@@ -52,33 +52,23 @@ final class RegistryMirror {
     /** The registry's own layout below its root directory. */
     private static final String DATA = "docker/registry/v2/";
 
-    private final DockerEngine engine;
-    private final String container;
-    private final Timekeeper time;
-
-    RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
-        this.engine = engine;
-        this.container = containerName(testbed);
-        this.time = time;
-    }
-
-    static String containerName(String testbed) {
+    String container() {
         return testbed + "-registry";
     }
 
     /** Starts it at a fixed address and waits until it answers. */
-    void start(Map<String, String> labels, Image image, String network, String address) {
+    void start(Map<String, String> labels, Image image, String address) {
         var root = "testbeds/" + UUID.randomUUID();
         DockerEngine.ask("start the registry", () -> {
             var created = engine.client()
                     .createContainerCmd(image.reference())
-                    .withName(container)
+                    .withName(container())
                     .withLabels(labels)
                     .withEnv("REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY=" + MOUNT + "/" + root)
                     .withExposedPorts(ExposedPort.tcp(PORT))
                     .withIpv4Address(address)
                     .withHostConfig(HostConfig.newHostConfig()
-                            .withNetworkMode(network)
+                            .withNetworkMode(testbed)
                             .withBinds(new Bind(VOLUME, new Volume(MOUNT)))
                             .withPortBindings(
                                     new PortBinding(Addresses.binding(engine.address(), ""), ExposedPort.tcp(PORT))))
@@ -92,13 +82,13 @@ final class RegistryMirror {
             throw new Problem(
                     "the testbed's registry "
                             + (isRunning() ? "did not respond within " + START.toMinutes() + " min" : "ended")
-                            + "; last lines of its log:\n" + engine.logTail(container, 10),
+                            + "; last lines of its log:\n" + engine.logTail(container(), 10),
                     "Run `./chaos down` and `./chaos up` again.");
         }
     }
 
     private boolean isRunning() {
-        return Boolean.TRUE.equals(engine.inspect(container).getState().getRunning());
+        return Boolean.TRUE.equals(engine.inspect(container()).getState().getRunning());
     }
 
     /** A tar archive of a new root directory, in which the blobs and the store are links to the shared ones. */
@@ -208,14 +198,14 @@ final class RegistryMirror {
     }
 
     private int hostPort() {
-        var bindings = engine.inspect(container)
+        var bindings = engine.inspect(container())
                 .getNetworkSettings()
                 .getPorts()
                 .getBindings()
                 .get(ExposedPort.tcp(PORT));
         if (bindings == null || bindings.length == 0) {
             throw new Problem(
-                    "the testbed's registry (" + container + ") is not running",
+                    "the testbed's registry (" + container() + ") is not running",
                     "Run `./chaos down` and `./chaos up` again.");
         }
         // A port that is published on all addresses may have another number for IPv6.

@@ -43,6 +43,7 @@ class DockerTestbedTest {
                 null,
                 null,
                 null,
+                null,
                 null);
         assertThat(testbed.capabilities()).contains(Capability.VOLUMES);
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
