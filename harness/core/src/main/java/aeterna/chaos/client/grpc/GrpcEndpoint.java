@@ -2,17 +2,15 @@ package aeterna.chaos.client.grpc;
 
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.ReadOnlyEndpoint;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +22,7 @@ import okio.Buffer;
 import okio.ByteString;
 
 /** A gRPC server. A request calls {@code grpc.health.v1.Health/Check}, and succeeds if the status is SERVING. */
-final class GrpcEndpoint implements CustomEndpoint {
+final class GrpcEndpoint extends ReadOnlyEndpoint {
     private static final EndpointTraits TRAITS = new EndpointTraits(
             EndpointTraits.DEFAULT.maxInFlight(),
             true,
@@ -53,20 +51,17 @@ final class GrpcEndpoint implements CustomEndpoint {
 
     private static final int STATUS_TAG = 0x08;
 
-    private final String name;
     private final HttpTransport transport;
     private final Request check;
-    private final Duration timeout;
 
     GrpcEndpoint(EndpointSpec client) {
-        name = client.name();
+        super(client.name(), client.deadline());
         transport = HttpTransport.of(client, true);
         var request = new Request.Builder().url(transport.url(client.address()) + "/grpc.health.v1.Health/Check");
         HttpTransport.headers(client).forEach(request::header);
         check = request.header("te", "trailers")
                 .post(RequestBody.create(message(client.path()), GRPC))
                 .build();
-        timeout = Timeouts.question(client.deadline());
     }
 
     private static ByteString message(String service) {
@@ -120,27 +115,10 @@ final class GrpcEndpoint implements CustomEndpoint {
     @Override
     public ClientSession open(Op.Connection connection) {
         var http = new HttpOnce(connection, transport);
-        return new ClientSession() {
-            @Override
-            public Reply write(String key, Duration within) {
-                throw new IllegalStateException(name + " is a grpc client, which cannot write");
-            }
-
-            @Override
-            public Reply read(Duration within) {
-                return http.exchange(check, within, GrpcEndpoint::health).ofRead();
-            }
-
-            @Override
-            public void close() {
-                http.close();
-            }
-        };
-    }
-
-    @Override
-    public Map<String, Integer> storedKeys(String prefix) {
-        return Map.of();
+        return session(
+                "grpc",
+                within -> http.exchange(check, within, GrpcEndpoint::health).ofRead(),
+                http::close);
     }
 
     @Override
@@ -151,17 +129,5 @@ final class GrpcEndpoint implements CustomEndpoint {
     @Override
     public String describe(ClientOperation operation) {
         return "gRPC health check";
-    }
-
-    @Override
-    public Reply ping() {
-        try (var session = open(Op.Connection.NEW)) {
-            return session.read(timeout);
-        }
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }

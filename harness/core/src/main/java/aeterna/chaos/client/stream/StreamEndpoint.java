@@ -2,24 +2,22 @@ package aeterna.chaos.client.stream;
 
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.Placeholder;
+import aeterna.chaos.client.ReadOnlyEndpoint;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 
 /** A server that sends messages over a held connection. A request waits for the next message, so its latency is the silence. */
-final class StreamEndpoint implements CustomEndpoint {
+final class StreamEndpoint extends ReadOnlyEndpoint {
     private static final String DONE = "the client closed the connection";
 
     private final EndpointSpec client;
@@ -31,6 +29,7 @@ final class StreamEndpoint implements CustomEndpoint {
 
     /** @param expected a template of the text that a message must contain */
     StreamEndpoint(EndpointSpec client, String expected, BiFunction<OkHttpClient, Request, MessageStream> streams) {
+        super(client.name(), client.deadline());
         this.client = client;
         this.expected = expected;
         this.streams = streams;
@@ -47,11 +46,6 @@ final class StreamEndpoint implements CustomEndpoint {
     }
 
     @Override
-    public Map<String, Integer> storedKeys(String prefix) {
-        return Map.of();
-    }
-
-    @Override
     public String describe(ClientOperation any) {
         return transport.redaction().of("RECEIVE " + handshake.url().encodedPath());
     }
@@ -60,23 +54,6 @@ final class StreamEndpoint implements CustomEndpoint {
     public EndpointTraits traits() {
         return new EndpointTraits(
                 EndpointTraits.DEFAULT.maxInFlight(), true, "does not check for missed messages", true);
-    }
-
-    @Override
-    public Duration timeout() {
-        return Timeouts.question(client.deadline());
-    }
-
-    @Override
-    public Reply ping() {
-        try (var session = open(Op.Connection.NEW)) {
-            return session.read(timeout());
-        }
-    }
-
-    @Override
-    public String toString() {
-        return client.name();
     }
 
     private final class StreamSession implements ClientSession {

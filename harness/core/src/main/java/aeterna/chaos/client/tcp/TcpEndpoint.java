@@ -2,11 +2,10 @@ package aeterna.chaos.client.tcp;
 
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.PromptSockets;
+import aeterna.chaos.client.ReadOnlyEndpoint;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.client.TlsSettings;
 import aeterna.chaos.client.TlsSockets;
 import aeterna.chaos.model.Op;
@@ -17,14 +16,13 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * A server of an unknown protocol. A request opens a connection and succeeds once the server sends something: the kernel accepts
  * connections for a frozen process too, and a proxy accepts and closes them when it has no backend.
  */
-public final class TcpEndpoint implements CustomEndpoint {
+public final class TcpEndpoint extends ReadOnlyEndpoint {
     /** Whether a second exchange on a connection is valid depends on the protocol, so each gets a new one. */
     private static final EndpointTraits TRAITS = new EndpointTraits(
             EndpointTraits.DEFAULT.maxInFlight(),
@@ -34,23 +32,20 @@ public final class TcpEndpoint implements CustomEndpoint {
     private static final int LONGEST_ANSWER = 8192;
     private static final int QUOTED = 80;
 
-    private final String name;
     private final String host;
     private final int port;
     private final TcpExchange exchange;
-    private final Duration timeout;
     private final Optional<TlsSockets> tls;
 
     /** @param deadline the client's deadline: {@link #ping} waits at least that long */
     public TcpEndpoint(
             String name, String address, TcpExchange exchange, Duration deadline, Optional<TlsSettings> tls) {
+        super(name, deadline);
         this.tls = tls.map(TlsSockets::new);
         var colon = address.lastIndexOf(':');
-        this.name = name;
         host = address.substring(0, colon);
         port = Integer.parseInt(address.substring(colon + 1));
         this.exchange = exchange;
-        timeout = Timeouts.question(deadline);
     }
 
     /**
@@ -71,37 +66,13 @@ public final class TcpEndpoint implements CustomEndpoint {
 
     @Override
     public ClientSession open(Op.Connection connection) {
-        return new ClientSession() {
-            @Override
-            public Reply write(String key, Duration within) {
-                throw new IllegalStateException(name + " is a tcp client, which cannot write");
-            }
-
-            @Override
-            public Reply read(Duration within) {
-                return request(within);
-            }
-
-            @Override
-            public void close() {
-                // Each request closes its own connection.
-            }
-        };
-    }
-
-    @Override
-    public Map<String, Integer> storedKeys(String prefix) {
-        return Map.of();
+        // Each request closes its own connection.
+        return session("tcp", this::request, () -> {});
     }
 
     @Override
     public String describe(ClientOperation operation) {
         return "TCP request";
-    }
-
-    @Override
-    public Reply ping() {
-        return request(timeout);
     }
 
     private Reply request(Duration within) {
@@ -152,10 +123,5 @@ public final class TcpEndpoint implements CustomEndpoint {
 
     private static String printable(String bytes) {
         return bytes.substring(0, Math.min(QUOTED, bytes.length())).replaceAll("[^ -~]", ".");
-    }
-
-    @Override
-    public String toString() {
-        return name;
     }
 }
