@@ -9,7 +9,6 @@ import aeterna.chaos.process.ProxyVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /** A client for the Alertmanager API. A failed request throws a {@link Problem}. Thread-safe. */
@@ -41,11 +40,7 @@ public final class Alertmanager {
         var raised = new ArrayList<Raised>();
         var alerts = api.get("api/v2/alerts", Map.of());
         api.require(alerts.isArray(), alerts).forEach(alert -> {
-            var labels = new TreeMap<String, String>();
-            alert.path("labels")
-                    .propertyStream()
-                    .forEach(
-                            label -> labels.put(label.getKey(), label.getValue().asString("")));
+            var labels = Prometheus.texts(alert.path("labels"));
             var name = labels.remove("alertname");
             raised.add(new Raised(name == null ? "" : name, labels.toString()));
         });

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 import org.apiguardian.api.API;
 import tools.jackson.databind.JsonNode;
 
@@ -73,7 +72,7 @@ public final class Prometheus {
     }
 
     private static Alert alert(JsonNode alert) {
-        var labels = new TreeMap<>(texts(alert.path("labels")));
+        var labels = texts(alert.path("labels"));
         var name = labels.remove("alertname");
         return new Alert(
                 name == null ? "" : name,
@@ -103,12 +102,11 @@ public final class Prometheus {
         }
         // Metric names contain no regular expression metacharacters.
         var selector = "{__name__=~\"" + String.join("|", metrics) + "\"}";
-        var there =
-                list(get("query", Map.of("query", "count by (__name__) (" + selector + ")"))
-                                .path("result"))
-                        .stream()
-                        .map(series -> series.path("metric").path("__name__").asString(""))
-                        .collect(Collectors.toSet());
+        var there = get("query", Map.of("query", "count by (__name__) (" + selector + ")"))
+                .path("result")
+                .valueStream()
+                .map(series -> series.path("metric").path("__name__").asString(""))
+                .collect(Collectors.toSet());
         return metrics.stream().filter(name -> !there.contains(name)).sorted().toList();
     }
 
@@ -127,7 +125,7 @@ public final class Prometheus {
         }
         return data.path("result")
                 .valueStream()
-                .map(series -> new TreeMap<>(texts(series.path("metric"))) + " "
+                .map(series -> texts(series.path("metric")) + " "
                         + series.path("value").path(1).asString(""))
                 .toList();
     }
@@ -138,7 +136,7 @@ public final class Prometheus {
                 .path("result");
         var lines = new TreeSet<String>();
         for (var one : series) {
-            var labels = new TreeMap<>(texts(one.path("metric")));
+            var labels = texts(one.path("metric"));
             labels.remove("__name__");
             var name = labels.remove("alertname");
             var state = labels.remove("alertstate");
@@ -158,14 +156,11 @@ public final class Prometheus {
         return api.get("api/v1/" + what, parameters).path("data");
     }
 
-    private static List<JsonNode> list(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false).toList();
-    }
-
-    private static Map<String, String> texts(JsonNode object) {
-        return object.propertyStream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, entry -> entry.getValue().asString("")));
+    /** The labels of a series or an alert, sorted by name and modifiable. */
+    static Map<String, String> texts(JsonNode object) {
+        var texts = new TreeMap<String, String>();
+        object.forEachEntry((name, value) -> texts.put(name, value.asString("")));
+        return texts;
     }
 
     @Override

@@ -49,7 +49,34 @@ public final class RememberedKeys extends Provider {
 
         @Override
         public Object newInstance(Object parameter) {
-            return new Factory(keys, slow);
+            return new Factory();
+        }
+
+        private final class Factory extends SecretKeyFactorySpi {
+            @Override
+            protected SecretKey engineGenerateSecret(KeySpec spec) throws InvalidKeySpecException {
+                if (!(spec instanceof PBEKeySpec password)) {
+                    return slow.generateSecret(spec);
+                }
+                var derivation = Derivation.of(password);
+                var known = keys.get(derivation);
+                if (known != null) {
+                    return known;
+                }
+                var key = slow.generateSecret(spec);
+                keys.put(derivation, key);
+                return key;
+            }
+
+            @Override
+            protected KeySpec engineGetKeySpec(SecretKey key, Class<?> kind) throws InvalidKeySpecException {
+                return slow.getKeySpec(key, kind);
+            }
+
+            @Override
+            protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
+                return slow.translateKey(key);
+            }
         }
     }
 
@@ -61,41 +88,6 @@ public final class RememberedKeys extends Provider {
                     Arrays.toString(spec.getSalt()),
                     spec.getIterationCount(),
                     spec.getKeyLength());
-        }
-    }
-
-    private static final class Factory extends SecretKeyFactorySpi {
-        private final Map<Derivation, SecretKey> keys;
-        private final SecretKeyFactory slow;
-
-        Factory(Map<Derivation, SecretKey> keys, SecretKeyFactory slow) {
-            this.keys = keys;
-            this.slow = slow;
-        }
-
-        @Override
-        protected SecretKey engineGenerateSecret(KeySpec spec) throws InvalidKeySpecException {
-            if (!(spec instanceof PBEKeySpec password)) {
-                return slow.generateSecret(spec);
-            }
-            var derivation = Derivation.of(password);
-            var known = keys.get(derivation);
-            if (known != null) {
-                return known;
-            }
-            var key = slow.generateSecret(spec);
-            keys.put(derivation, key);
-            return key;
-        }
-
-        @Override
-        protected KeySpec engineGetKeySpec(SecretKey key, Class<?> kind) throws InvalidKeySpecException {
-            return slow.getKeySpec(key, kind);
-        }
-
-        @Override
-        protected SecretKey engineTranslateKey(SecretKey key) throws InvalidKeyException {
-            return slow.translateKey(key);
         }
     }
 }

@@ -16,24 +16,15 @@ import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Asks Sentinel for the primary. */
-final class SentinelDiscovery implements RedisDiscovery {
+/**
+ * Asks Sentinel for the primary.
+ *
+ * @param master the name under which the Sentinels monitor the primary
+ * @param login the Sentinels' own; without it, they get that of the servers if they demand one
+ */
+record SentinelDiscovery(RedisMember seed, String master, Optional<Credentials> login) implements RedisDiscovery {
     private static final Pattern LOGIN_REFUSED =
             Pattern.compile("NOAUTH|WRONGPASS|ERR (AUTH|invalid password|Client sent AUTH)");
-
-    private final RedisMember seed;
-    private final String master;
-    private final Optional<Credentials> login;
-
-    /**
-     * @param master the name under which the Sentinels monitor the primary
-     * @param login the Sentinels' own; without it, they get that of the servers if they demand one
-     */
-    SentinelDiscovery(RedisMember seed, String master, Optional<Credentials> login) {
-        this.login = login;
-        this.seed = seed;
-        this.master = master;
-    }
 
     @Override
     public SlotOwners discover() {
