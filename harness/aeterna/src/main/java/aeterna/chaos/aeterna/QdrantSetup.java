@@ -6,8 +6,6 @@ import aeterna.chaos.aeterna.client.QdrantPeer.ShardReplica;
 import aeterna.chaos.stack.Profile;
 import java.io.IOException;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The setup that Qdrant requires from an administrator.
@@ -36,9 +34,7 @@ record QdrantSetup(List<QdrantPeer> peers, String collection, Profile profile) {
 
     /** Qdrant accepts one shard transfer per peer at a time. Refused transfers are retried at the next deployment. */
     private void replicate(QdrantPeer operator, List<Long> living) throws IOException {
-        var byShard = operator.replicas(collection).all().stream()
-                .collect(Collectors.groupingBy(ShardReplica::shard, TreeMap::new, Collectors.toList()));
-        for (var shard : byShard.entrySet()) {
+        for (var shard : operator.replicas(collection).byShard().entrySet()) {
             var holders = shard.getValue().stream().map(ShardReplica::peer).toList();
             var source = shard.getValue().stream()
                     .filter(replica -> replica.state().equals("Active"))

@@ -1,16 +1,13 @@
 package aeterna.chaos.aeterna;
 
 import aeterna.chaos.aeterna.client.QdrantPeer;
-import aeterna.chaos.aeterna.client.QdrantPeer.ShardReplica;
 import aeterna.chaos.model.Issue;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Checks the replicas of Qdrant's shards.
@@ -22,10 +19,10 @@ record QdrantShards(List<QdrantPeer> peers, Supplier<List<Integer>> ordinals) {
     List<Issue> unreplicated() {
         for (var ordinal : ordinals.get()) {
             try {
-                var replicas = peers.get(ordinal).replicas(Qdrant.COLLECTION).all().stream()
-                        .collect(Collectors.groupingBy(ShardReplica::shard, Collectors.counting()));
+                var replicas =
+                        peers.get(ordinal).replicas(Qdrant.COLLECTION).byShard().values();
                 var single =
-                        replicas.values().stream().filter(copies -> copies == 1).count();
+                        replicas.stream().filter(copies -> copies.size() == 1).count();
                 return single == 0
                         ? List.of()
                         : List.of(new Issue(
@@ -60,10 +57,7 @@ record QdrantShards(List<QdrantPeer> peers, Supplier<List<Integer>> ordinals) {
                                     false,
                                     collection + " as " + QdrantViews.POD + ordinal + " sees it: " + trouble.get());
                         }
-                        shards += (int) replicas.all().stream()
-                                .map(ShardReplica::shard)
-                                .distinct()
-                                .count();
+                        shards += replicas.byShard().size();
                     }
                 } catch (IOException silent) {
                     return new Look(false, QdrantViews.POD + ordinal + " does not answer: " + silent.getMessage());
@@ -84,13 +78,10 @@ record QdrantShards(List<QdrantPeer> peers, Supplier<List<Integer>> ordinals) {
         if (replicas.transfers() > 0) {
             return Optional.of(replicas.transfers() + " shard transfers are in progress");
         }
-        return replicas.all().stream()
-                .collect(Collectors.groupingBy(ShardReplica::shard, TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .filter(shard -> shard.getValue() < replicationFactor)
-                .map(shard -> "shard " + shard.getKey() + " has " + shard.getValue() + " of " + replicationFactor
-                        + " replicas")
+        return replicas.byShard().entrySet().stream()
+                .filter(shard -> shard.getValue().size() < replicationFactor)
+                .map(shard -> "shard " + shard.getKey() + " has "
+                        + shard.getValue().size() + " of " + replicationFactor + " replicas")
                 .findFirst();
     }
 }

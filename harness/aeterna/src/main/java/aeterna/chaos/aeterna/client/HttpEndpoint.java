@@ -18,7 +18,6 @@ import okhttp3.Response;
 
 /** The tenant endpoint of the Aeterna API. A write creates a tenant, and is acknowledged with 201 after the commit. */
 public class HttpEndpoint implements Endpoint {
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LISTING = Duration.ofSeconds(20);
 
     private static final Pattern SLUG = Pattern.compile("\"slug\"\\s*:\\s*\"([^\"]*)\"");
@@ -78,18 +77,16 @@ public class HttpEndpoint implements Endpoint {
 
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var keys = new TreeMap<String, Integer>();
-            var all = tenants.newBuilder().addQueryParameter("include_inactive", "true");
-            var text = http.fetch(request(all.build()).get().build(), LISTING);
-            HttpOnce.JSON.readTree(text).get("tenants").forEach(tenant -> {
-                var slug = tenant.get("slug").asString();
-                if (slug.startsWith(prefix)) {
-                    keys.merge(slug, 1, Integer::sum);
-                }
-            });
-            return keys;
-        }
+        var keys = new TreeMap<String, Integer>();
+        var all = tenants.newBuilder().addQueryParameter("include_inactive", "true");
+        var text = SingleRequests.fetch(request(all.build()).get().build(), LISTING);
+        HttpOnce.JSON.readTree(text).get("tenants").forEach(tenant -> {
+            var slug = tenant.get("slug").asString();
+            if (slug.startsWith(prefix)) {
+                keys.merge(slug, 1, Integer::sum);
+            }
+        });
+        return keys;
     }
 
     @Override
@@ -99,10 +96,7 @@ public class HttpEndpoint implements Endpoint {
 
     @Override
     public Reply ping() {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return http.send(request(ready).get().build(), PING_TIMEOUT, HttpEndpoint::read)
-                    .ofRead();
-        }
+        return SingleRequests.ping(request(ready).get().build(), HttpEndpoint::read);
     }
 
     /** The headers by which the API, in its dev-header mode, knows the user. */

@@ -22,7 +22,6 @@ import tools.jackson.core.JacksonException;
  * A read searches both.
  */
 public class MemoryEndpoint implements Endpoint {
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LISTING = Duration.ofSeconds(20);
     private static final String LAYER = "session";
 
@@ -72,16 +71,14 @@ public class MemoryEndpoint implements Endpoint {
      */
     public boolean isSupported() throws IOException {
         var refused = new AtomicBoolean();
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var reply = http.send(adding(LANDMARK), LISTING, (response, body) -> {
-                refused.set(UNSUPPORTED.stream().anyMatch(body::contains));
-                return added(response, body);
-            });
-            if (reply.outcome() != Op.Outcome.OK && !refused.get()) {
-                throw new IOException(reply.error());
-            }
-            return !refused.get();
+        var reply = SingleRequests.send(adding(LANDMARK), LISTING, (response, body) -> {
+            refused.set(UNSUPPORTED.stream().anyMatch(body::contains));
+            return added(response, body);
+        });
+        if (reply.outcome() != Op.Outcome.OK && !refused.get()) {
+            throw new IOException(reply.error());
         }
+        return !refused.get();
     }
 
     private static Reply added(Response response, String body) {
@@ -93,13 +90,11 @@ public class MemoryEndpoint implements Endpoint {
     /** Ensures that the search target exists. */
     @Override
     public ClientSession open(Op.Connection connection) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            // Concurrent clients may create duplicates, which is harmless.
-            if (!landmarkIn(http.fetch(searching(), LISTING))) {
-                var made = http.send(adding(LANDMARK), LISTING, MemoryEndpoint::added);
-                if (made.outcome() != Op.Outcome.OK) {
-                    throw new IOException("cannot create the memory that reads search for: " + made.error());
-                }
+        // Concurrent clients may create duplicates, which is harmless.
+        if (!landmarkIn(SingleRequests.fetch(searching(), LISTING))) {
+            var made = SingleRequests.send(adding(LANDMARK), LISTING, MemoryEndpoint::added);
+            if (made.outcome() != Op.Outcome.OK) {
+                throw new IOException("cannot create the memory that reads search for: " + made.error());
             }
         }
         return new HttpSession(
@@ -109,19 +104,18 @@ public class MemoryEndpoint implements Endpoint {
     /** Only the substitute uses the prefix, to shorten its answer. A list that may be cut off is an error, and no proof of a loss. */
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var listing = post("list", Map.of("layer", LAYER, "prefix", prefix, "limit", listLimit));
-            var keys = new TreeMap<String, Integer>();
-            var items = HttpOnce.JSON.readTree(http.fetch(listing, LISTING)).get("items");
-            if (items.size() >= listLimit) {
-                throw new IOException("the API lists only " + listLimit + " memories, and may have more");
-            }
-            items.valueStream()
-                    .map(item -> item.get("content").asString())
-                    .filter(content -> content.startsWith(prefix))
-                    .forEach(key -> keys.merge(key, 1, Integer::sum));
-            return keys;
+        var listing = post("list", Map.of("layer", LAYER, "prefix", prefix, "limit", listLimit));
+        var keys = new TreeMap<String, Integer>();
+        var items =
+                HttpOnce.JSON.readTree(SingleRequests.fetch(listing, LISTING)).get("items");
+        if (items.size() >= listLimit) {
+            throw new IOException("the API lists only " + listLimit + " memories, and may have more");
         }
+        items.valueStream()
+                .map(item -> item.get("content").asString())
+                .filter(content -> content.startsWith(prefix))
+                .forEach(key -> keys.merge(key, 1, Integer::sum));
+        return keys;
     }
 
     @Override
@@ -131,17 +125,13 @@ public class MemoryEndpoint implements Endpoint {
 
     @Override
     public Reply ping() {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return http.send(searching(), PING_TIMEOUT, HttpEndpoint::read).ofRead();
-        }
+        return SingleRequests.ping(searching(), HttpEndpoint::read);
     }
 
     /** Deletes all memories that the harness wrote. Only the substitute can. */
     public void deleteAll() throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var layer = memory.newBuilder().addQueryParameter("layer", LAYER).build();
-            http.fetch(HttpEndpoint.request(layer).delete().build(), LISTING);
-        }
+        var layer = memory.newBuilder().addQueryParameter("layer", LAYER).build();
+        SingleRequests.fetch(HttpEndpoint.request(layer).delete().build(), LISTING);
     }
 
     private Request searching() {

@@ -122,12 +122,10 @@ public class OpalEndpoint implements Endpoint {
 
     @Override
     public Reply ping() {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var healthcheck = new Request.Builder()
-                    .url(any.newBuilder().addPathSegment("healthcheck").build())
-                    .build();
-            return http.send(healthcheck, QUESTION, OpalEndpoint::answered).ofRead();
-        }
+        var healthcheck = new Request.Builder()
+                .url(any.newBuilder().addPathSegment("healthcheck").build())
+                .build();
+        return SingleRequests.ping(healthcheck, OpalEndpoint::answered);
     }
 
     /** Publishes through one server and listens on another. The reply is OK if the update arrives. */

@@ -32,7 +32,6 @@ import tools.jackson.databind.JsonNode;
  * that always exists.
  */
 public class QdrantEndpoint implements Endpoint {
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration LISTING = Duration.ofSeconds(20);
 
     /** Marks the harness's points, except the search target, so that they can be deleted without touching the application's. */
@@ -89,12 +88,10 @@ public class QdrantEndpoint implements Endpoint {
     /** Ensures that the search target exists. */
     @Override
     public ClientSession open(Op.Connection connection) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var durable = waiting(true);
-            var made = http.send(durable.put(LANDMARK, Map.of("key", LANDMARK)), LISTING, durable::written);
-            if (made.outcome() != Op.Outcome.OK) {
-                throw new IOException("cannot create the point that reads search for: " + made.error());
-            }
+        var durable = waiting(true);
+        var made = SingleRequests.send(durable.put(LANDMARK, Map.of("key", LANDMARK)), LISTING, durable::written);
+        if (made.outcome() != Op.Outcome.OK) {
+            throw new IOException("cannot create the point that reads search for: " + made.error());
         }
         return new HttpSession(
                 new HttpOnce(connection),
@@ -168,21 +165,21 @@ public class QdrantEndpoint implements Endpoint {
 
     @Override
     public Reply ping() {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return http.send(searching(), PING_TIMEOUT, QdrantEndpoint::answered)
-                    .ofRead();
-        }
+        return SingleRequests.ping(searching(), QdrantEndpoint::answered);
     }
 
     /** Deletes every point that the harness ever wrote here. */
     public void deleteAll() throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var url = points.newBuilder()
-                    .addPathSegment("delete")
-                    .addQueryParameter("wait", "true")
-                    .build();
-            http.fetch(post(url, Map.of("filter", Map.of("must", List.of(WRITER)))), LISTING);
-        }
+        SingleRequests.fetch(deleting(Map.of("filter", Map.of("must", List.of(WRITER)))), LISTING);
+    }
+
+    Request deleting(Map<String, Object> selector) {
+        return post(
+                points.newBuilder()
+                        .addPathSegment("delete")
+                        .addQueryParameter("wait", "true")
+                        .build(),
+                selector);
     }
 
     /** The same collection at another host and port. */

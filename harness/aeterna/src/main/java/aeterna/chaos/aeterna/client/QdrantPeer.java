@@ -1,13 +1,13 @@
 package aeterna.chaos.aeterna.client;
 
 import aeterna.chaos.client.http.HttpOnce;
-import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
 import tools.jackson.core.JacksonException;
@@ -64,6 +64,11 @@ public class QdrantPeer {
         public ShardReplicas {
             all = List.copyOf(all);
         }
+
+        /** The replicas of each shard, in the order of the shards. */
+        public Map<Integer, List<ShardReplica>> byShard() {
+            return all.stream().collect(Collectors.groupingBy(ShardReplica::shard, TreeMap::new, Collectors.toList()));
+        }
     }
 
     /** The peer's view of the cluster. */
@@ -89,11 +94,11 @@ public class QdrantPeer {
 
     /** The names of all collections. */
     public List<String> collections() throws IOException {
-        var names = new ArrayList<String>();
-        get("collections")
+        return get("collections")
                 .path("collections")
-                .forEach(each -> names.add(each.path("name").asString("")));
-        return names;
+                .valueStream()
+                .map(each -> each.path("name").asString(""))
+                .toList();
     }
 
     /** The replicas of a collection. */
@@ -159,9 +164,7 @@ public class QdrantPeer {
     }
 
     private static String fetch(Duration within, Request.Builder request) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return http.fetch(request.build(), within);
-        }
+        return SingleRequests.fetch(request.build(), within);
     }
 
     @Override

@@ -54,12 +54,7 @@ record QdrantRegisters(QdrantEndpoint endpoint, HttpUrl points) implements Regis
     private Request change(RegisterRequest request) {
         var key = request.key();
         return request.deletes()
-                ? QdrantEndpoint.post(
-                        points.newBuilder()
-                                .addPathSegment("delete")
-                                .addQueryParameter("wait", "true")
-                                .build(),
-                        Map.of("points", List.of(QdrantEndpoint.id(key))))
+                ? endpoint.deleting(Map.of("points", List.of(QdrantEndpoint.id(key))))
                 : endpoint.put(key, Map.of("key", key, "writer", "aeterna-chaos", "value", request.value()));
     }
 
