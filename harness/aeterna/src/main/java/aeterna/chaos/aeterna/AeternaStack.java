@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,7 +54,7 @@ public class AeternaStack extends ComponentStack {
                     Monitoring.SPEC));
 
     /** The name label of the pods that run each zone's clients (see {@code stack/api/vantage.yaml}). */
-    private static final String VANTAGE = "aeterna-vantage";
+    private static final Map<String, String> VANTAGE = Map.of("app.kubernetes.io/name", "aeterna-vantage");
 
     private final ComponentAccess access;
     private final RealFlavours upstream;
@@ -181,8 +182,7 @@ public class AeternaStack extends ComponentStack {
             var asked = having(ReachedFromZones.class).stream()
                     .flatMap(component -> component.askedFromZones().stream())
                     .toList();
-            observers.add(
-                    new ZoneClients(settings().testbed(), NAMESPACE, "app.kubernetes.io/name", VANTAGE, asked, time));
+            observers.add(new ZoneClients(settings().testbed(), NAMESPACE, VANTAGE, asked, time));
         }
         having(Monitoring.class)
                 .forEach(monitoring -> observers.add(

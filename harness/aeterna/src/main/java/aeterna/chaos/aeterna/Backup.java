@@ -83,18 +83,12 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
                 context.namespace(),
                 context.component(Postgres.class),
                 (file, more) -> {
-                    var values = new TreeMap<>(StackManifests.of(
-                                    context.definition(),
-                                    StackSources.of(context.settings()).folder(),
-                                    context.profile(),
-                                    context.settings().images())
-                            .values());
+                    var settings = context.settings();
+                    var folder = StackSources.of(settings).folder();
+                    var stack = StackManifests.of(context.definition(), folder, context.profile(), settings.images());
+                    var values = new TreeMap<>(stack.values());
                     values.putAll(more);
-                    var path = StackSources.of(context.settings())
-                            .folder()
-                            .resolve(ID)
-                            .resolve("on-demand")
-                            .resolve(file);
+                    var path = folder.resolve(ID).resolve("on-demand").resolve(file);
                     return ManifestTemplates.fill(path.toString(), text(path), values);
                 },
                 context.settings().clock());
@@ -169,13 +163,15 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     /** Passes when the object store has a base backup. If the last backup failed and none exists, the check starts a new one. */
     public SteadyCheck fullBackup() {
-        return SteadyCheck.named(FULL_BACKUP, () -> {
-            var look = lookForFullBackup();
-            if (!look.steady()) {
-                answerFailure();
-            }
-            return look;
-        });
+        return SteadyCheck.named(FULL_BACKUP, this::ensureFullBackup);
+    }
+
+    private Look ensureFullBackup() {
+        var look = lookForFullBackup();
+        if (!look.steady()) {
+            answerFailure();
+        }
+        return look;
     }
 
     private Look lookForFullBackup() {
@@ -225,9 +221,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         if (!look.steady()) {
             throw new Problem("WAL archiving is not working yet: " + look.seen(), "Wait until WAL is archived.");
         }
-        if (!lookForFullBackup().steady()) {
-            answerFailure();
-        }
+        ensureFullBackup();
     }
 
     /** Retries a failed backup, because the schedule would wait a day. Naming it after the failure makes this idempotent. */

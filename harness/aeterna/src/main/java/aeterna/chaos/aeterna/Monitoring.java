@@ -145,8 +145,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasIssues, HasEvi
     /** Every target that should be scraped is scraped, and answers. */
     private Look targets() {
         var found = prometheus.targets();
-        var missing = unwatched(found);
-        return unknown(missing, found.size() + " targets are scraped");
+        return unknown(unwatched(found), found.size() + " targets are scraped");
     }
 
     /** One pod that answers shows that the job for its kind of pods works. */

@@ -94,7 +94,7 @@ public record StackManifests(
     }
 
     /** The components whose upstream images are among these. */
-    static Set<String> real(RealFlavours upstream, Map<String, Image> images) {
+    public static Set<String> real(RealFlavours upstream, Map<String, Image> images) {
         return upstream.components().keySet().stream()
                 .filter(id -> images.containsKey(RealFlavours.PREFIX + id))
                 .collect(Collectors.toUnmodifiableSet());

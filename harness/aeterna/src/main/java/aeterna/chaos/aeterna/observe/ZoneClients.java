@@ -25,16 +25,14 @@ import java.util.TreeMap;
  * because an isolated zone cannot be served.
  *
  * @param namespace the namespace of the pods and the Services
- * @param label a label of the pods to run in
- * @param value that label's value
+ * @param labels the labels of the pods to run in
  * @param services the requests to send
  * @param spacing the request interval of each client
  */
 public record ZoneClients(
         Testbed testbed,
         String namespace,
-        String label,
-        String value,
+        Map<String, String> labels,
         List<AskedService> services,
         Timekeeper time,
         Duration spacing)
@@ -58,11 +56,10 @@ public record ZoneClients(
     public ZoneClients(
             Testbed testbed,
             String namespace,
-            String label,
-            String value,
+            Map<String, String> labels,
             List<AskedService> services,
             Timekeeper time) {
-        this(testbed, namespace, label, value, services, time, SPACING);
+        this(testbed, namespace, labels, services, time, SPACING);
     }
 
     @Override
@@ -70,8 +67,7 @@ public record ZoneClients(
         return new ZoneClients(
                 testbed,
                 namespace,
-                label,
-                value,
+                labels,
                 services,
                 time,
                 spacing.multipliedBy(100).dividedBy(percent));
@@ -109,7 +105,7 @@ public record ZoneClients(
         }
 
         boolean look() {
-            var pods = testbed.cluster().recentPods(namespace, Map.of(label, value));
+            var pods = testbed.cluster().recentPods(namespace, labels);
             testbed.topology().zones().forEach(zone -> placeClients(zone, pods));
             return true;
         }

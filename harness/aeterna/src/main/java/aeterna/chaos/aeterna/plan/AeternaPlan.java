@@ -276,7 +276,9 @@ public final class AeternaPlan implements StackPlan {
         }
         var findings = IssueList.of(audit, (AeternaStack) stack, progress, time);
         findings.lines().forEach(output);
-        findings.requireAsKnown(stack.profile().name());
+        findings.deviation(stack.profile().name()).ifPresent(problem -> {
+            throw problem;
+        });
     }
 
     @Override

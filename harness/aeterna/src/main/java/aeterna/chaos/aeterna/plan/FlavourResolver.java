@@ -3,6 +3,7 @@ package aeterna.chaos.aeterna.plan;
 import aeterna.chaos.aeterna.deploy.OperatorManifest;
 import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.aeterna.deploy.RealFlavours.UpstreamComponent;
+import aeterna.chaos.aeterna.deploy.StackManifests;
 import aeterna.chaos.format.Nearest;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Recipes;
@@ -366,9 +367,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
         deployed.keySet().removeAll(profile.leftOut());
         var real = choose(new RealFlavours(deployed), mode, profile.flavours(), source)
                 .images();
-        var ids = upstream.components().keySet().stream()
-                .filter(id -> real.containsKey(RealFlavours.PREFIX + id))
-                .collect(Collectors.toSet());
+        var ids = StackManifests.real(upstream, real);
         var all = new LinkedHashMap<>(ours.apply(StackDefinition.images(definition.deployedBy(profile), ids)));
         all.putAll(real);
         return all;

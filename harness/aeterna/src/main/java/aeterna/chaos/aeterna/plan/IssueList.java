@@ -158,13 +158,6 @@ public record IssueList(ExpectedIssues known, List<Issue> found, List<Workaround
                         "Fix the stack, or update `expected` in stack/profiles/" + profile + ".yaml."));
     }
 
-    /** Throws the {@link #deviation}, if there is one. */
-    public void requireAsKnown(String profile) {
-        deviation(profile).ifPresent(problem -> {
-            throw problem;
-        });
-    }
-
     private static List<Issue> inCluster(AeternaStack stack) {
         var cluster = stack.settings().testbed().cluster();
         var readiness = Readiness.take(cluster, stack.namespace(), stack.known());

@@ -10,6 +10,7 @@ import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ZoneClientsTest {
@@ -19,8 +20,7 @@ class ZoneClientsTest {
     private final ZoneClients clients = new ZoneClients(
             world.testbed(),
             "kube-system",
-            "k8s-app",
-            "kube-dns",
+            Map.of("k8s-app", "kube-dns"),
             List.of(
                     new ZoneClients.AskedService("names", "dns", 53, "?", "!"),
                     new ZoneClients.AskedService("nobody", "absent", 53, "?", "!")),
