@@ -63,6 +63,40 @@ public record Finding(
         safety = safety == null ? OlderHistories.safety(id, reason) : safety;
     }
 
+    /** A finding without remarks. Release 7d043323 offered this constructor. */
+    @API(status = INTERNAL)
+    public Finding(
+            String promise,
+            Verdict verdict,
+            Optional<Duration> limit,
+            Optional<Duration> measured,
+            Duration error,
+            String because,
+            List<Outage> outages,
+            String id,
+            Reason reason,
+            List<KeyOp> proof,
+            Boolean excused,
+            Optional<TransactionProof> transactionProof) {
+        this(
+                promise,
+                verdict,
+                limit,
+                measured,
+                error,
+                because,
+                outages,
+                id,
+                reason,
+                proof,
+                excused,
+                transactionProof,
+                List.of(),
+                false,
+                null,
+                null);
+    }
+
     @API(status = INTERNAL)
     public Finding(
             String promise,
@@ -86,11 +120,7 @@ public record Finding(
                 reason,
                 List.of(),
                 false,
-                Optional.empty(),
-                List.of(),
-                false,
-                null,
-                null);
+                Optional.empty());
     }
 
     /** A finding whose id follows from the promise's text. */
