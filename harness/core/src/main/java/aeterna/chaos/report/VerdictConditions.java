@@ -189,8 +189,8 @@ public final class VerdictConditions {
     }
 
     private static Map<String, List<String>> flavours(Setting setting) {
-        return setting.flavours().keySet().stream()
-                .collect(Collectors.groupingBy(setting.flavours()::get, TreeMap::new, Collectors.toList()));
+        Map<String, String> flavours = setting.flavours();
+        return flavours.keySet().stream().collect(Collectors.groupingBy(flavours::get, TreeMap::new, Collectors.toList()));
     }
 
     private static Stream<String> mixedBuilds(List<History> histories) {
