@@ -190,7 +190,8 @@ public final class VerdictConditions {
 
     private static Map<String, List<String>> flavours(Setting setting) {
         Map<String, String> flavours = setting.flavours();
-        return flavours.keySet().stream().collect(Collectors.groupingBy(flavours::get, TreeMap::new, Collectors.toList()));
+        return flavours.keySet().stream()
+                .collect(Collectors.groupingBy(flavours::get, TreeMap::new, Collectors.toList()));
     }
 
     private static Stream<String> mixedBuilds(List<History> histories) {

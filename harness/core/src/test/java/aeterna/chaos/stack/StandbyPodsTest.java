@@ -12,7 +12,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StandbyPodsTest {
     private static PodStatus pod(String name, PodState.PodStep step) {
-        return new PodStatus("shop", name, "node-1", "Running", step == PodState.PodStep.READY, step == PodState.PodStep.TERMINATING, name, 0, "", Map.of(), "StatefulSet/vault", "", PodState.of(step), false);
+        return new PodStatus(
+                "shop",
+                name,
+                "node-1",
+                "Running",
+                step == PodState.PodStep.READY,
+                step == PodState.PodStep.TERMINATING,
+                name,
+                0,
+                "",
+                Map.of(),
+                "StatefulSet/vault",
+                "",
+                PodState.of(step),
+                false);
     }
 
     @ParameterizedTest

@@ -29,15 +29,29 @@ final class PodReader {
 
     static PodStatus status(Pod pod) {
         var status = pod.getStatus();
-        return new PodStatus(pod.getMetadata().getNamespace(), pod.getMetadata().getName(), Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""), status.getPhase(), status.getConditions().stream()
+        return new PodStatus(
+                pod.getMetadata().getNamespace(),
+                pod.getMetadata().getName(),
+                Objects.requireNonNullElse(pod.getSpec().getNodeName(), ""),
+                status.getPhase(),
+                status.getConditions().stream()
                         .anyMatch(condition -> condition.getType().equals("Ready")
-                                && condition.getStatus().equals("True")), pod.getMetadata().getDeletionTimestamp() != null, pod.getMetadata().getUid(), status.getContainerStatuses().stream()
+                                && condition.getStatus().equals("True")),
+                pod.getMetadata().getDeletionTimestamp() != null,
+                pod.getMetadata().getUid(),
+                status.getContainerStatuses().stream()
                         .mapToInt(ContainerStatus::getRestartCount)
-                        .sum(), Objects.requireNonNullElse(status.getPodIP(), ""), Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of()), pod.getMetadata().getOwnerReferences().stream()
+                        .sum(),
+                Objects.requireNonNullElse(status.getPodIP(), ""),
+                Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of()),
+                pod.getMetadata().getOwnerReferences().stream()
                         .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                         .map(owner -> owner.getKind() + "/" + owner.getName())
                         .findFirst()
-                        .orElse(""), trouble(pod), PodStates.of(pod), status.getContainerStatuses().stream().anyMatch(PodStates::hasExited));
+                        .orElse(""),
+                trouble(pod),
+                PodStates.of(pod),
+                status.getContainerStatuses().stream().anyMatch(PodStates::hasExited));
     }
 
     /** Prefers a waiting container's reason, then a terminated container's, then a false condition's. */

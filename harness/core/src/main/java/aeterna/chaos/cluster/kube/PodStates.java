@@ -43,7 +43,8 @@ final class PodStates {
     static boolean hasExited(ContainerStatus container) {
         var state = state(container);
         return state.getTerminated() != null
-                || (state.getWaiting() != null && "CrashLoopBackOff".equals(state.getWaiting().getReason()));
+                || (state.getWaiting() != null
+                        && "CrashLoopBackOff".equals(state.getWaiting().getReason()));
     }
 
     private static ContainerState state(ContainerStatus container) {

@@ -72,7 +72,7 @@ public record PodStatus(
                         terminating
                                 ? PodState.PodStep.TERMINATING
                                 : ready ? PodState.PodStep.READY : PodState.PodStep.UNREADY),
- false);
+                false);
     }
 
     /** The hash of its pod template; empty if its controller sets none. */

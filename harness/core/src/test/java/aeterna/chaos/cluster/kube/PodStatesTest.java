@@ -30,7 +30,8 @@ class PodStatesTest {
         false | {running: {}}
         """)
     void aPodAwaitsARestartIfAnyContainerHasExited(boolean awaits, String state) {
-        var containers = "{name: first, restartCount: 0, state: {running: {}}}, {name: second, restartCount: 0, state: " + state + "}";
+        var containers = "{name: first, restartCount: 0, state: {running: {}}}, {name: second, restartCount: 0, state: "
+                + state + "}";
 
         var status = PodReader.status(pod("a", "containerStatuses: [" + containers + "]"));
 
