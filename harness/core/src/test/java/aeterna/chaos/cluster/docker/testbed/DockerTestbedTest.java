@@ -42,7 +42,7 @@ class DockerTestbedTest {
                 null,
                 null,
                 null,
-                null,
+                Optional.empty(),
                 null,
                 null);
         assertThat(testbed.capabilities()).contains(Capability.VOLUMES);
