@@ -23,23 +23,23 @@ func (s *Store) Nearest(vector []float32, distance string, filter *Filter, limit
 		record *Record
 		score  float64
 	}
+	order := func(a, b candidate) int {
+		return nearerFirst(distance, a.score, b.score, a.record, b.record)
+	}
+	score := scorer(distance, vector)
 	var best []candidate
 	s.mutex.RLock()
 	defer s.mutex.RUnlock()
-	for _, record := range s.records {
-		if record.Deleted || !filter.Holds(&record.Point) {
+	for _, point := range s.live.points {
+		if len(point.vector) != len(vector) {
+			return nil, fmt.Errorf("vector dimension error: expected dim: %d, got %d", len(point.vector), len(vector))
+		}
+		found := candidate{point.record, score(point)}
+		// The filter costs more than the score, so it comes last.
+		if len(best) == limit && order(found, best[limit-1]) > 0 || !filter.Holds(&point.record.Point) {
 			continue
 		}
-		if len(record.Point.Vector) != len(vector) {
-			return nil, fmt.Errorf("vector dimension error: expected dim: %d, got %d", len(record.Point.Vector), len(vector))
-		}
-		found := candidate{record, score(distance, vector, record.Point.Vector)}
-		place, _ := slices.BinarySearchFunc(best, found, func(a, b candidate) int {
-			return nearerFirst(distance, a.score, b.score, a.record.Point.ID, b.record.Point.ID)
-		})
-		if place == limit {
-			continue
-		}
+		place, _ := slices.BinarySearchFunc(best, found, order)
 		if len(best) == limit {
 			best = best[:limit-1]
 		}
@@ -52,40 +52,53 @@ func (s *Store) Nearest(vector []float32, distance string, filter *Filter, limit
 	return found, nil
 }
 
-func nearerFirst(distance string, scoreA, scoreB float64, a, b ID) int {
+func nearerFirst(distance string, scoreA, scoreB float64, a, b *Record) int {
 	byScore := cmp.Compare(scoreB, scoreA)
 	if distance == "Euclid" {
 		byScore = -byScore
 	}
-	return cmp.Or(byScore, a.Compare(b))
+	if byScore != 0 {
+		return byScore
+	}
+	return a.Point.ID.Compare(b.Point.ID)
 }
 
 // Best keeps the nearest.
 func Best(found []Scored, distance string, limit int) []Scored {
 	slices.SortFunc(found, func(a, b Scored) int {
-		return nearerFirst(distance, a.Score, b.Score, a.Point.ID, b.Point.ID)
+		return nearerFirst(distance, a.Score, b.Score, &a.Record, &b.Record)
 	})
 	return found[:min(limit, len(found))]
 }
 
-func score(distance string, a, b []float32) float64 {
-	var dot, aa, bb, square float64
-	for i, x := range a {
-		x, y := float64(x), float64(b[i])
-		dot += x * y
-		aa += x * x
-		bb += y * y
-		square += (x - y) * (x - y)
-	}
+func scorer(distance string, vector []float32) func(livePoint) float64 {
 	switch distance {
 	case "Euclid":
-		return math.Sqrt(square)
-	case "Cosine":
-		if aa == 0 || bb == 0 {
-			return 0
+		return func(point livePoint) float64 {
+			var square float64
+			for i, x := range vector {
+				difference := float64(x) - float64(point.vector[i])
+				square += difference * difference
+			}
+			return math.Sqrt(square)
 		}
-		return dot / math.Sqrt(aa*bb)
+	case "Cosine":
+		length := math.Sqrt(dot(vector, vector))
+		return func(point livePoint) float64 {
+			if length == 0 || point.length == 0 {
+				return 0
+			}
+			return dot(vector, point.vector) / (length * point.length)
+		}
 	default:
-		return dot
+		return func(point livePoint) float64 { return dot(vector, point.vector) }
 	}
+}
+
+func dot(a, b []float32) float64 {
+	var sum float64
+	for i, x := range a {
+		sum += float64(x) * float64(b[i])
+	}
+	return sum
 }

@@ -26,7 +26,7 @@ type Store struct {
 
 	mutex   sync.RWMutex
 	records map[ID]*Record
-	live    int
+	live    livePoints
 	epoch   uint64
 	file    *os.File
 	size    int64
@@ -147,12 +147,7 @@ func (s *Store) put(records []Record) {
 		if there && !record.Tag.Newer(before.Tag) {
 			continue
 		}
-		if there && !before.Deleted {
-			s.live--
-		}
-		if !record.Deleted {
-			s.live++
-		}
+		s.live.put(record)
 		s.records[record.Point.ID] = record
 	}
 }
@@ -255,7 +250,7 @@ func (s *Store) Restart(epoch uint64) error {
 		return nil
 	}
 	records, live, before := s.records, s.live, s.epoch
-	s.records, s.live, s.epoch = map[ID]*Record{}, 0, epoch
+	s.records, s.live, s.epoch = map[ID]*Record{}, livePoints{}, epoch
 	if err := s.rewrite(); err != nil {
 		s.records, s.live, s.epoch = records, live, before
 		return err
@@ -385,7 +380,7 @@ func (s *Store) Count(filter *Filter) int {
 	s.mutex.RLock()
 	defer s.mutex.RUnlock()
 	if filter == nil {
-		return s.live
+		return len(s.live.points)
 	}
 	count := 0
 	for _, record := range s.records {

@@ -221,6 +221,40 @@ func TestNearestIsTheBeginningOfAllInOrder(t *testing.T) {
 	}
 }
 
+func TestNearestFollowsUpdatesDeletionsAndFilters(t *testing.T) {
+	random := rand.New(rand.NewPCG(3, 4))
+	store := open(t, t.TempDir())
+	filter := &Filter{Must: conditions{{Key: "shown", Match: &Match{Value: true}}}}
+	stored := map[ID]Point{}
+	for step := range uint64(600) {
+		id, update := ID{number: random.Uint64N(30)}, Update{Tag: Tag{Time: step + 1}}
+		if random.IntN(3) == 0 {
+			update.Delete = []ID{id}
+			delete(stored, id)
+		} else {
+			stored[id] = Point{ID: id, Vector: []float32{float32(random.IntN(9))}, Payload: map[string]any{"shown": random.IntN(2) == 0}}
+			update.Upsert = []Point{stored[id]}
+		}
+		apply(t, store, update, false)
+		if step == 300 {
+			clear(stored)
+			if err := store.Restart(1); err != nil {
+				t.Fatal(err)
+			}
+		}
+		var want []Scored
+		for _, each := range stored {
+			if each.Payload["shown"] == true {
+				want = append(want, Scored{Record: Record{Point: each}, Score: 2 * float64(each.Vector[0])})
+			}
+		}
+		found, err := store.Nearest([]float32{2}, "Dot", filter, 4)
+		if err != nil || !slices.EqualFunc(found, Best(want, "Dot", 4), same) || store.Count(nil) != len(stored) {
+			t.Fatalf("step %d: want %v of %d points, got %v of %d, %v", step, want, len(stored), found, store.Count(nil), err)
+		}
+	}
+}
+
 func same(a, b Scored) bool { return a.Point.ID == b.Point.ID && a.Score == b.Score }
 
 // go test -bench Nearest ./shard
@@ -230,9 +264,10 @@ func BenchmarkNearest(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	points := make([]Point, 5000)
+	// About as many as the full catalogue writes.
+	points := make([]Point, 40_000)
 	for i := range points {
-		points[i] = Point{ID: ID{number: uint64(i)}, Vector: make([]float32, 32)}
+		points[i] = Point{ID: ID{uuid: fmt.Sprintf("%036x", random.Uint64())}, Vector: make([]float32, 32)}
 		for place := range points[i].Vector {
 			points[i].Vector[place] = random.Float32()
 		}
