@@ -241,7 +241,7 @@ public final class Yaml {
 
     /** An error at this value's position. */
     public Problem problem(String what, String remedy) {
-        return new Problem(place() + ": " + what, remedy);
+        return new Problem(what, remedy).at(file(), line() + 1);
     }
 
     /** The value of a required key. */

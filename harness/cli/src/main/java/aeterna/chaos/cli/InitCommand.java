@@ -191,7 +191,9 @@ final class InitCommand implements Runnable {
                     .verifiedText(schema(directory), cliContext.programs(), timers());
         } catch (Problem unreadable) {
             // The 'deploy' key is not in a file yet, so its position means nothing to the user.
-            throw new Problem(unreadable.getMessage().replaceFirst("^deploy:1: ", ""), unreadable.remedy(), unreadable);
+            throw unreadable.isIn("deploy")
+                    ? new Problem(unreadable.reason(), unreadable.remedy(), unreadable)
+                    : unreadable;
         }
     }
 

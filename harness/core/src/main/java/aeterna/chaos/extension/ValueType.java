@@ -213,9 +213,7 @@ public final class ValueType<T> {
         try {
             return code.get();
         } catch (Problem problem) {
-            throw problem.getMessage().startsWith(value.file() + ":")
-                    ? problem
-                    : value.problem(problem.getMessage(), problem.remedy());
+            throw problem.isIn(value.file()) ? problem : value.problem(problem.getMessage(), problem.remedy());
         } catch (IllegalArgumentException invalid) {
             throw value.problem(String.valueOf(invalid.getMessage()), "Correct the value.");
         }

@@ -430,10 +430,9 @@ public record Baseline(
     }
 
     private Problem incomparable(String reason, String fix) {
-        return new Problem(
-                "cannot compare this run with the " + (shipped ? "shipped " : "") + "baseline (" + names() + "): "
-                        + reason,
-                fix + OWN_BASELINE);
+        return new Problem(reason, fix + OWN_BASELINE)
+                .after("cannot compare this run with the " + (shipped ? "shipped " : "") + "baseline (" + names()
+                        + ")");
     }
 
     /** Such as {@code runs a, b}. */

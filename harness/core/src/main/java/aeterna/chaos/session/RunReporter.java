@@ -130,7 +130,7 @@ public final class RunReporter {
                     .orElseGet(() -> BaselineTimes.none(
                             policy.isPresent() ? "the gate ran without a baseline" : "there is no baseline"));
         } catch (Problem unusable) {
-            return BaselineTimes.none(unusable.getMessage().replaceFirst("^cannot compare .*?\\): ", ""));
+            return BaselineTimes.none(unusable.reason());
         }
     }
 

@@ -177,9 +177,10 @@ final class PromisesSection {
                 throw invalid;
             } catch (RuntimeException | LinkageError | AssertionError crash) {
                 throw new Problem(
-                        value.place() + ": " + Registry.origin(descriptor) + " failed: " + crash,
-                        "Fix that class, and put its libraries on the class path.",
-                        crash);
+                                Registry.origin(descriptor) + " failed: " + crash,
+                                "Fix that class, and put its libraries on the class path.",
+                                crash)
+                        .at(value.file(), value.line() + 1);
             }
             if (!(descriptor instanceof PromiseCatalog.KeyedPromise)) {
                 checkExtension(value);
