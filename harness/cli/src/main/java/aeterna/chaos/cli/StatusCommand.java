@@ -133,8 +133,8 @@ final class StatusCommand implements Runnable {
         harness.watcherLog().lines().forEach(line -> lines.add("watcher: " + line));
         harness.journal(cliContext.clock(), Watcher.none())
                 .open(testbed.name())
-                .forEach(announced -> lines.add("fault that may be active: " + announced.fault() + " (started "
-                        + announced.wallTime() + "). If no run is in progress, ./chaos heal rolls it back."));
+                .forEach(announced -> lines.add("fault that may be active: " + announced.description()
+                        + ". If no run is in progress, ./chaos heal rolls it back."));
         return lines;
     }
 

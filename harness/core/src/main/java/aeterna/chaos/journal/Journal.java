@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -77,6 +78,11 @@ public final class Journal {
                 implements JournalLine {
             public Announced {
                 undo = List.copyOf(undo);
+            }
+
+            /** The fault and its start, for messages. */
+            public String description() {
+                return fault + " (started " + wallTime.truncatedTo(ChronoUnit.SECONDS) + ")";
             }
         }
 

@@ -139,8 +139,7 @@ public final class OrphanHealer {
         journal.undo(testbed.name(), healer);
         time.pause(LATE);
         journal.heal(testbed.name(), healer)
-                .forEach(announced ->
-                        log.accept("rolled back: " + announced.fault() + " (started " + announced.wallTime() + ")"));
+                .forEach(announced -> log.accept("rolled back: " + announced.description()));
         testbed.userContainers()
                 .ifPresent(containers ->
                         containers.removeAll().forEach(name -> log.accept("removed the container " + name)));

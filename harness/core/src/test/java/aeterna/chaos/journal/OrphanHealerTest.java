@@ -14,6 +14,7 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Machine;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,13 @@ class OrphanHealerTest {
     private void breakSomething() {
         journal.announce("fake", "freeze node-1", List.of(THAW));
         machines.freeze(List.of("node-1"));
+    }
+
+    @Test
+    void namesTheStartOfAFaultInWholeSeconds() {
+        var announced = new Journal.JournalLine.Announced(
+                "id", Instant.parse("2026-01-02T03:04:05.622334546Z"), "fake", "freeze node-1", List.of(THAW));
+        assertThat(announced.description()).isEqualTo("freeze node-1 (started 2026-01-02T03:04:05Z)");
     }
 
     @Test

@@ -17,7 +17,7 @@ public record Leftovers(Journal journal, WatcherLog log) {
     public void undo(Testbed testbed, Consumer<String> tell) {
         log.putAside().forEach(line -> tell.accept("the watcher of an earlier run: " + line));
         for (var announced : journal.heal(testbed.name(), Healer.through(testbed))) {
-            tell.accept("rolled back: " + announced.fault() + " (started " + announced.wallTime() + ")");
+            tell.accept("rolled back: " + announced.description());
         }
         testbed.userContainers()
                 .ifPresent(containers ->

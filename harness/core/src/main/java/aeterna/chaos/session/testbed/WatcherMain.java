@@ -10,6 +10,7 @@ import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 
 /** The watcher process. Its standard input closes when the watched process exits. */
 public final class WatcherMain {
@@ -32,7 +33,8 @@ public final class WatcherMain {
                 testbeds.journal(testbed, time, Watcher.none()),
                 testbeds.provider(Progress.none()),
                 time,
-                line -> System.err.println(time.wallTime() + " (process " + arguments[2] + " ended) " + line));
+                line -> System.err.println(time.wallTime().truncatedTo(ChronoUnit.SECONDS) + " (process " + arguments[2]
+                        + " ended) " + line));
         // Load the classes now, because they may be recompiled before they are needed.
         orphanHealer.rehearse(testbed);
         System.out.println(WATCHING);
