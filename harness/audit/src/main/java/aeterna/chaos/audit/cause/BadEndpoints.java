@@ -85,7 +85,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
         }
         return container().map(container -> {
             var kept = "Service " + hop.service() + " kept sending requests to a pod of " + workload.title()
-                    + " that did not answer";
+                    + " that did not serve them";
             var place = ProbeFixes.place(Optional.of(container), READINESS);
             var probe = ContainerProbe.of(container, READINESS);
             var failed = hit.stream()
