@@ -37,6 +37,13 @@ public final class Words {
                 + (words.isEmpty() || words.matches("(?s).*[.!?]") ? "" : ".");
     }
 
+    /** The first {@code max} characters, followed by an ellipsis if the text has more. */
+    public static String shortened(String text, int max) {
+        return text.codePointCount(0, text.length()) <= max
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, max)) + "…";
+    }
+
     /** The first line of an exception's message, or its type if it has none. */
     public static String of(Throwable thrown) {
         return Optional.ofNullable(thrown.getMessage())

@@ -11,6 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WordsTest {
     @ParameterizedTest
+    @CsvSource({"'', ''", "abc, abc", "abcd, abc…", "ab😀, ab😀", "ab😀d, ab😀…"})
+    void marksWhereItShortensATextAndSplitsNoCharacter(String text, String shortened) {
+        assertThat(Words.shortened(text, 3)).isEqualTo(shortened);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "PT0S, 0 s",
         "PT0.0204S, 0.02 s",

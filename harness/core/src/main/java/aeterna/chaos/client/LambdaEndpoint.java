@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.CredentialForms;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -166,7 +167,7 @@ final class LambdaEndpoint implements Endpoint, ClientSession {
                 Thread.currentThread().interrupt();
             }
             var error = CredentialForms.mask(failed.getClass().getSimpleName() + ": " + failed.getMessage());
-            throw new IOException(error.substring(0, Math.min(error.length(), LONGEST_ERROR)));
+            throw new IOException(Words.shortened(error, LONGEST_ERROR));
         }
     }
 

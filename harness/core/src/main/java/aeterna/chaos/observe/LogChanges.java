@@ -8,6 +8,7 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -121,6 +122,6 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
     /** Without control characters. */
     private static String cut(String text) {
         var plain = text.replaceAll("\\p{Cntrl}", " ").strip();
-        return plain.length() <= LINE_LENGTH ? plain : plain.substring(0, LINE_LENGTH) + "…";
+        return Words.shortened(plain, LINE_LENGTH);
     }
 }

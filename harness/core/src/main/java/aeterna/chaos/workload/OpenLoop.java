@@ -321,6 +321,6 @@ public final class OpenLoop implements Workload {
 
     private static String said(Throwable failed) {
         var text = (failed.getClass().getSimpleName() + ": " + failed.getMessage()).replaceAll("\\s+", " ");
-        return text.length() > LONGEST_ERROR ? text.substring(0, LONGEST_ERROR) : text;
+        return Words.shortened(text, LONGEST_ERROR);
     }
 }

@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<P
 
     /** Kubernetes' message as the end of a sentence. */
     static String quoted(String message) {
-        var line = message.strip().replaceAll("\\s+", " ").replaceFirst("\\.$", "");
-        return (line.length() > 300 ? line.substring(0, 300) + "…" : line) + ".";
+        var line = message.strip().replaceAll("\\s+", " ").replaceFirst("[.:]$", "");
+        return Words.shortened(line, 300) + ".";
     }
 }

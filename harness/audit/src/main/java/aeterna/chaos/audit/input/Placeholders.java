@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.input;
 
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,9 +58,8 @@ final class Placeholders {
         } else if (value.isList()) {
             value.list().forEach(item -> collect(object, "", item, found));
         } else if (value.isText() && !value.isEmpty() && isPlaceholder(key, value.text())) {
-            var text = value.text();
             found.add(value.place() + ": " + key + " of " + KubeObjects.id(object) + " is '"
-                    + (text.length() > SHOWN ? text.substring(0, SHOWN) + "…" : text)
+                    + Words.shortened(value.text(), SHOWN)
                     + "', not a number; substitute the value before the audit");
         }
     }

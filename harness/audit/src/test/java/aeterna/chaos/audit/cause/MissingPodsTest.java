@@ -4,6 +4,7 @@ import static aeterna.chaos.audit.cause.Expected.cause;
 import static aeterna.chaos.audit.cause.Expected.noCause;
 import static aeterna.chaos.audit.cause.Scene.container;
 import static aeterna.chaos.audit.cause.Scene.podSpec;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState.PodStep;
@@ -54,6 +55,11 @@ class MissingPodsTest {
                 .event(6, "Unhealthy", "Liveness probe failed: HTTP probe failed with statuscode: 503")
                 .event(7, "Killing", "Container main failed liveness probe, will be restarted");
         cause(scene.broken("noCollateralRestarts"), "liveness-restart", "web").patches("livenessProbe/tcpSocket");
+    }
+
+    @Test
+    void quotesAProbeThatFailedWithoutOutput() {
+        assertThat(FoundCause.quoted("Readiness probe failed: ")).isEqualTo("Readiness probe failed.");
     }
 
     @Test

@@ -5,6 +5,7 @@ import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Words;
 import java.io.IOException;
 import java.net.Proxy;
 import java.time.Duration;
@@ -168,7 +169,7 @@ public final class HttpOnce implements AutoCloseable {
 
     /** A response's status and the start of its body, for errors. */
     public static String said(int code, String body) {
-        return "HTTP " + code + (body.isBlank() ? "" : " " + (body.length() > 160 ? body.substring(0, 160) : body));
+        return "HTTP " + code + (body.isBlank() ? "" : " " + Words.shortened(body, 160));
     }
 
     /**

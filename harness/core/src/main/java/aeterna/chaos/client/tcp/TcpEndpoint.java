@@ -122,6 +122,6 @@ public final class TcpEndpoint extends ReadOnlyEndpoint {
     }
 
     private static String printable(String bytes) {
-        return bytes.substring(0, Math.min(QUOTED, bytes.length())).replaceAll("[^ -~]", ".");
+        return Words.shortened(bytes.replaceAll("[^ -~]", "."), QUOTED);
     }
 }

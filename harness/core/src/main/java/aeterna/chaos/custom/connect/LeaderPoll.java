@@ -99,8 +99,8 @@ final class LeaderPoll {
     public String toString() {
         var all = new TreeMap<>(failures);
         all.putAll(responses);
-        all.replaceAll((pod, text) -> pod + ": "
-                + text.substring(0, Math.min(QUOTED, text.length())).strip().replaceAll("\\s+", " "));
+        all.replaceAll((pod, text) ->
+                pod + ": " + Words.shortened(text, QUOTED).strip().replaceAll("\\s+", " "));
         return all.isEmpty() ? "there is no Ready pod to ask" : String.join("; ", all.values());
     }
 }
