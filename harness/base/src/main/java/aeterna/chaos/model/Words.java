@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 
 /** Formats durations, lists, percentages and exceptions for messages. */
 public final class Words {
+    public static final String ELLIPSIS = "…";
+
     private static final Pattern NOT_CONNECTED = Pattern.compile(
             "(not sent: )?(\\w+Exception: |08001 )?(Connect timed out|Failed to connect to |Connection to \\S+ refused)");
 
@@ -41,7 +43,7 @@ public final class Words {
     public static String shortened(String text, int max) {
         return text.codePointCount(0, text.length()) <= max
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, max)) + "…";
+                : text.substring(0, text.offsetByCodePoints(0, max)) + ELLIPSIS;
     }
 
     /** The first line of an exception's message, or its type if it has none. */

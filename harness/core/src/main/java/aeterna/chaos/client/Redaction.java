@@ -1,5 +1,6 @@
 package aeterna.chaos.client;
 
+import aeterna.chaos.model.Words;
 import java.util.Comparator;
 import java.util.List;
 
@@ -30,7 +31,14 @@ public final class Redaction {
         for (var secret : secrets) {
             text = text.replace(secret, MASK);
         }
-        // An error ends with the first part of a response, which may end in the middle of a secret.
+        // An error quotes the first part of a response, which may end in the middle of a secret.
+        for (var end = text.length(); end > 0; end = text.lastIndexOf(Words.ELLIPSIS, end - 1)) {
+            text = withoutCutSecret(text.substring(0, end)) + text.substring(end);
+        }
+        return text;
+    }
+
+    private String withoutCutSecret(String text) {
         var cut = 0;
         for (var secret : secrets) {
             for (var length = Math.min(secret.length(), text.length()); length >= SHORTEST && length > cut; length--) {

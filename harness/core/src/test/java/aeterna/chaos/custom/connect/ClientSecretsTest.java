@@ -77,7 +77,7 @@ class ClientSecretsTest {
             var endpoint = ExtensionEndpoint.of(BuiltInProtocols.named("https"), spec);
 
             assertThat(endpoint.ping().error()).isEqualTo("HTTP 401 bad token [redacted], sorry");
-            assertThat(endpoint.ping().error()).endsWith("x[redacted]");
+            assertThat(endpoint.ping().error()).endsWith("x[redacted]…");
             assertThatThrownBy(() -> endpoint.has("key")).hasMessageEndingWith("HTTP 500 [redacted]");
             assertThat(spec + " " + spec.tls()).doesNotContain(TOKEN, "PRIVATE");
             var headers = server.takeRequest().getHeaders();
