@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Needs Linux and Docker on this machine, and builds the offline images of the servers. Each client takes 20 s after its"
                     + " server has started. Half of a store's operations are writes. The http client logs in, saves ids, and"
-                    + " sends twice as many. Targets: 99 % of the operations succeed,"
+                    + " sends twice as many. Targets: 99 %% of the operations succeed,"
                     + " every acknowledged write is read back, and the peak resident memory stays under 512 MB. The clients share one"
                     + " process, so each peak includes the earlier clients.",
             "Exit code: 0 all targets are met, 1 a target is missed, 2 usage or environment error."
