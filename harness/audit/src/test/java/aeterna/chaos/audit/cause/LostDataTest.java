@@ -5,6 +5,8 @@ import static aeterna.chaos.audit.cause.Expected.noCause;
 import static aeterna.chaos.audit.cause.Scene.container;
 import static aeterna.chaos.audit.cause.Scene.podSpec;
 
+import aeterna.chaos.model.Entry;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The causes of lost writes. */
@@ -77,5 +79,23 @@ class LostDataTest {
                         podSpec("volumes: [{name: data, emptyDir: {}}]"),
                         container("image: 'redis:7', args: ['--save', '', '--appendonly', 'no']"))
                 .lost(-5, 0));
+    }
+
+    private static Scene lostItsPrimary(String postgresql) {
+        var scene = new Scene()
+                .controller("Cluster", "db", 3)
+                .object(
+                        "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 3, postgresql: {"
+                                + postgresql + "}}}")
+                .add(new Entry.RoleChanged(Scene.at(-5), "postgres", "db-1", "primary", "", Duration.ZERO));
+        scene.pod("db-1").killed();
+        return scene;
+    }
+
+    @Test
+    void replicationIsTheCauseOnlyIfItIsAsynchronousAndTheLatestWritesAreLost() {
+        cause(lostItsPrimary("").lost(-1, 0), "asynchronous-replication", "db").advises();
+        noCause(lostItsPrimary("").lost(-5, 0));
+        noCause(lostItsPrimary("synchronous: {method: any, number: 1}").lost(-1, 0));
     }
 }

@@ -11,6 +11,8 @@ import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The causes of operations that did not complete, and of redundancy that did not return. */
 class MissingPodsTest {
@@ -234,5 +236,97 @@ class MissingPodsTest {
         replacement(container("readinessProbe: {initialDelaySeconds: 50}")).starts(0.2, 51);
 
         cause(scene.broken("redundancyTime"), "probed-late", "web").advises();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        unschedulable-affinity  | 6 node(s) didn't match pod affinity rules
+        unschedulable-resources | 2 Insufficient cpu, 4 Insufficient memory
+        unschedulable-resources | 6 Too many pods
+        unschedulable-host-port | 6 node(s) didn't have free ports for the requested pod ports
+        volume-on-lost-node     | 6 node(s) had volume node affinity conflict
+        volume-on-lost-node     | 6 node(s) didn't match PersistentVolume's node affinity
+        unschedulable           | 6 node(s) were unschedulable
+        """)
+    void theSchedulerNamesTheCauseBeforeItReportsOnPreemption(String id, String refusal) {
+        replacement()
+                .is(
+                        0.2,
+                        PodStep.UNSCHEDULABLE,
+                        "0/6 nodes are available: " + refusal
+                                + ". preemption: 0/6 nodes are available: 6 Insufficient cpu.");
+
+        cause(scene.broken("redundancyTime"), id, "web").noPatch();
+    }
+
+    @Test
+    void aContainerLacksItsSecret() {
+        replacement().is(0.2, PodStep.CANNOT_START, "CreateContainerConfigError: secret \"login\" not found");
+
+        cause(scene.broken("redundancyTime"), "cannot-start", "secret \"login\" not found")
+                .noPatch();
+    }
+
+    @Test
+    void aRetriedTokenMountDoesNotHideTheVolumeThatFails() {
+        replacement()
+                .is(0.2, PodStep.CREATING)
+                .event(1, "FailedMount", "MountVolume.SetUp failed for volume \"kube-api-access-x\"")
+                .event(2, "FailedMount", "MountVolume.SetUp failed for volume \"settings\"");
+
+        cause(scene.broken("redundancyTime"), "cannot-start", "volume \"settings\"")
+                .noPatch();
+    }
+
+    @Test
+    void anInitContainerDelaysTheReplacement() {
+        replacement().is(0.2, PodStep.INITIALIZING).is(50, PodStep.UNREADY).is(51, PodStep.READY);
+
+        cause(scene.broken("redundancyTime"), "slow-init", "web").noPatch();
+    }
+
+    @Test
+    void anAdmissionPolicyRefusesTheReplacement() {
+        scene.workload("web", 2).pod("web-1").killed();
+        scene.add(new Diagnostic.EventSeen(
+                Scene.at(20), "FailedCreate", "ReplicaSet/web-a", "forbidden: violates PodSecurity", 9));
+
+        cause(scene.broken("redundancyTime"), "not-created", "PodSecurity").noPatch();
+    }
+
+    @Test
+    void aRolloutWaitsAfterEachReadyPod() {
+        scene.workload("web", 2, "minReadySeconds: 60").hits("web-1", "web-2");
+        scene.successor("web", "b").starts(0.2, 2);
+
+        cause(scene.stuck("0 of the 2 pods of the old revision are gone"), "min-ready", "web")
+                .advises();
+    }
+
+    @Test
+    void minReadySecondsIsNoCauseIfNoPodBecomesReady() {
+        scene.workload("web", 2, "minReadySeconds: 60").hits("web-1", "web-2");
+        scene.successor("web", "b").is(0.2, PodStep.UNREADY);
+
+        cause(scene.stuck("0 of the 2 pods of the old revision are gone"), "never-ready", "web");
+    }
+
+    @Test
+    void aStatefulSetWaitsForItsFailedNode() {
+        scene.controller("StatefulSet", "web", 2)
+                .hitsNodes("node-1")
+                .heldUntil(55, new Undo.PowerOn(new TreeSet<>()))
+                .pod("web-1")
+                .is(10, PodStep.UNREACHABLE);
+
+        cause(scene.broken("rescheduled.web"), "stateful-pod-on-lost-node", "web")
+                .advises();
+    }
+
+    @Test
+    void nothingReplacesAPodWithoutAController() {
+        scene.barePod("web").killed();
+
+        cause(scene.broken("redundancyTime"), "bare-pod", "web").advises();
     }
 }

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The causes of failed requests. */
 class OutageCausesTest {
@@ -622,5 +624,43 @@ class OutageCausesTest {
         scene.successor("web", "a").published().starts(0.2, 20);
 
         cause(scene.failing(0.1, 20, REFUSED).outage(), "single-replica", "web");
+    }
+
+    @Test
+    void aBudgetAllowsTheEvictionOfAllPods() {
+        drainedTogether()
+                .object("{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: web},"
+                        + " spec: {maxUnavailable: 2, selector: {matchLabels: {app: web}}}}");
+
+        cause(scene.outage(), "budget-too-loose", "web").advises();
+    }
+
+    @Test
+    void aPreStopHookFails() {
+        scene.workload("web", 2, container("lifecycle: {preStop: {exec: {command: [drain]}}}"));
+        rolls("web", 0.5, 0).pod("web-1").event(1.1, "FailedPreStopHook", "PreStopHook failed");
+
+        cause(scene.failing(1.1, 1.6, REFUSED).broken("errorRate"), "prestop-failed", "web")
+                .advises();
+    }
+
+    @Test
+    void podsDropRequestsAfterTheirHookHasEnded() {
+        scene.workload("web", 2, container("lifecycle: {preStop: {sleep: {seconds: 5}}}"));
+        rolls("web", 5.5, 0).failing(6.2, 6.6, "Connection reset").failing(9.2, 9.6, "Connection reset");
+
+        cause(scene.broken("errorRate"), "requests-cut-off", "web").advises();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "evicted-by-kubelet, ENDED, Evicted: The node was low on resource: memory.",
+        "preempted, TERMINATING, PreemptionByScheduler: preempting to accommodate a higher priority pod"
+    })
+    void kubernetesRemovesTheOnlyPod(String id, PodStep step, String message) {
+        scene.workload("web", 1).pod("web-1").is(1, step, message).is(2, PodStep.DELETED);
+        scene.successor("web", "a").starts(1.1, 20);
+
+        cause(scene.failing(1, 20, REFUSED).outage(), id, "web").noPatch();
     }
 }

@@ -98,6 +98,13 @@ final class Scene {
                         .formatted(name));
     }
 
+    /** A Ready pod without a controller. */
+    ScenePod barePod(String name) {
+        object("{apiVersion: v1, kind: Pod, metadata: {name: %s}, spec: {containers: [{name: main}]}}".formatted(name));
+        pods.put(name, new ScenePod(name, name, "", ""));
+        return pod(name).on("node-1").is(-50, PodStep.READY);
+    }
+
     static String podSpec(String fields) {
         return "template: {spec: {" + fields + "}}";
     }
