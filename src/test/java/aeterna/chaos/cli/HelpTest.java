@@ -1,10 +1,13 @@
 package aeterna.chaos.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cli.help.HelpLayout;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.format.SuggestedCommands;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -86,6 +89,21 @@ class HelpTest {
                             .as(name + ": " + section)
                             .isLessThanOrEqualTo(MOST_OPTIONS));
         }
+    }
+
+    /** picocli treats help as a format string, and only warns about an unescaped percent sign. */
+    @Test
+    void noHelpPrintsAWarning() {
+        var original = System.err;
+        var errors = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(errors, true, UTF_8));
+        try {
+            commands().forEach(CommandLine::getUsageMessage);
+        } finally {
+            System.setErr(original);
+        }
+
+        assertThat(errors.toString(UTF_8)).doesNotContain("[picocli WARN]");
     }
 
     @Test
