@@ -122,7 +122,7 @@ func stopAll(list func() ([]process, error)) (int, error) {
 		}
 		var running []process
 		for _, p := range processes {
-			if !strings.Contains("TtZX", stateOf(p.pid)) {
+			if !isStopped(statOf(p.pid)) {
 				running = append(running, p)
 			}
 		}
@@ -133,10 +133,34 @@ func stopAll(list func() ([]process, error)) (int, error) {
 		if !stopped && time.Now().After(end) {
 			return 0, fmt.Errorf("%d of %d processes have not stopped after %s", len(running), len(processes), freezeTimeout)
 		}
-		if err := signalAll(running, syscall.SIGSTOP); err != nil {
+		if err := errors.Join(signalAll(running, syscall.SIGSTOP), stopThreadsOfBlocked(running)); err != nil {
 			return 0, err
 		}
 	}
+}
+
+// isStopped reports whether the process of a stat line can run no more of its code. A process in an uninterruptible
+// sleep stops as soon as it wakes. That may be never: after vfork, it waits for a child that is stopped too.
+func isStopped(stat string) bool {
+	state := statField(stat, 0)
+	return strings.Contains("TtZX", state) || state == "D" && isPending(stat, syscall.SIGSTOP)
+}
+
+// stopThreadsOfBlocked signals each thread of the processes in an uninterruptible sleep. A signal to such a process
+// waits for its main thread, while the other threads keep running.
+func stopThreadsOfBlocked(processes []process) error {
+	for _, p := range processes {
+		if stateOf(p.pid) != "D" {
+			continue
+		}
+		threads, _ := threadsOf(p.pid) // The next round checks the process again.
+		for _, id := range threads {
+			if err := syscall.Tgkill(p.pid, id, syscall.SIGSTOP); err != nil && !errors.Is(err, syscall.ESRCH) {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // thawPod thaws the pod's cgroup and sends SIGCONT.

@@ -7,6 +7,7 @@ import (
 	"path"
 	"strconv"
 	"strings"
+	"syscall"
 )
 
 // process is a process in a node. Its PID is from the host's namespace.
@@ -101,6 +102,16 @@ func parentOf(pid int) int {
 	return parent
 }
 
+// threadsOf returns the ids of a process's threads.
+func threadsOf(pid int) ([]int, error) {
+	entries, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))
+	ids := make([]int, len(entries))
+	for i, entry := range entries {
+		ids[i], _ = strconv.Atoi(entry.Name())
+	}
+	return ids, err
+}
+
 // statOf returns the line in /proc/PID/stat, or "" if the process is gone.
 func statOf(pid int) string {
 	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
@@ -109,10 +120,15 @@ func statOf(pid int) string {
 
 // dying reports whether a stat line is that of a process that is gone, is exiting, or has SIGKILL pending.
 func dying(stat string) bool {
-	const exiting, signaled, sigkill = 0x4, 0x400, 1 << 8 // PF_EXITING, PF_SIGNALED and the bit of signal 9
+	const exiting, signaled = 0x4, 0x400 // PF_EXITING and PF_SIGNALED
 	flags, _ := strconv.ParseUint(statField(stat, 6), 10, 64)
+	return stat == "" || flags&(exiting|signaled) != 0 || isPending(stat, syscall.SIGKILL)
+}
+
+// isPending reports whether a signal waits for the thread of a stat line. It omits signals that any thread may take.
+func isPending(stat string, signal syscall.Signal) bool {
 	pending, _ := strconv.ParseUint(statField(stat, 28), 10, 64)
-	return stat == "" || flags&(exiting|signaled) != 0 || pending&sigkill != 0
+	return pending&(1<<(signal-1)) != 0
 }
 
 // statField returns a field of /proc/PID/stat, where 0 is the state. It starts after the last parenthesis, because comm

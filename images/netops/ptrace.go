@@ -42,15 +42,14 @@ func halt(pid int) ([]int64, error) {
 	seized := map[int]bool{}
 	var attachErr error
 	for end := time.Now().Add(haltTimeout); time.Now().Before(end); time.Sleep(200 * time.Microsecond) {
-		threads, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))
+		threads, err := threadsOf(pid)
 		if err != nil {
 			return nil, err
 		}
 		var addresses []int64
 		// A running thread may create another. Only a list that was read after all threads had stopped is complete.
 		complete := true
-		for _, thread := range threads {
-			id, _ := strconv.Atoi(thread.Name())
+		for _, id := range threads {
 			if !isAlive(id) {
 				continue
 			}
