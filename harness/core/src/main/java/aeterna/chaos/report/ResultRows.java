@@ -130,13 +130,14 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
 
     /** Empty where the reason's own text says what to do, or nothing general helps. */
     private static Optional<String> nextStep(History history) {
+        var conditions = history.began().setting().conditions();
         return Optional.ofNullable(
                 switch (history.judged().reason()) {
-                    case CPU_STARVED, PROBER_STALLED -> "Stop other programs, or use a host with more free CPUs.";
+                    case CPU_STARVED, PROBER_STALLED -> "Stop other programs. " + lessLoad(conditions);
                     case IMMOVABLE_VOLUME ->
                         "If production volumes are node-local too, the miss is real. Otherwise, time a restart with kill-pod-gracefully.";
                     case UNSTEADY -> "The stack must be healthy before the fault. Check it with ./chaos status.";
-                    case OVERLOADED -> lessLoad(history.began().setting().conditions());
+                    case OVERLOADED -> lessLoad(conditions);
                     case TESTBED_LOST -> "Check the testbed with ./chaos status.";
                     case FAULT_MISSED, WATCH_GAP -> "This says nothing about the stack. Run the experiment again.";
                     case INTERRUPTED -> "Add --resume latest to the run's command to continue it.";
@@ -148,7 +149,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
     private static String lessLoad(ExperimentConditions conditions) {
         var half = conditions.ratePercent() / 2;
         if (!conditions.stackFile().isEmpty()) {
-            return "Raise 'every' for the clients in the stack file, or give the stack more CPUs.";
+            return "Raise 'every' for the clients in the stack file, or add CPUs.";
         }
         return half < 10
                 ? "Use a host with more free CPUs."

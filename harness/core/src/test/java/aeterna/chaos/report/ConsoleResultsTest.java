@@ -220,7 +220,7 @@ class ConsoleResultsTest {
                         "",
                         "  CPU starvation may explain the miss.",
                         "  GET / timed out.",
-                        "  Next   Stop other programs, or use a host with more free CPUs.");
+                        "  Next   Stop other programs. Raise 'every' for the clients in the stack file, or add CPUs.");
     }
 
     @Test
