@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The Kubernetes API of a testbed. Thread-safe. */
@@ -66,6 +67,11 @@ public interface Cluster extends AutoCloseable {
                 .filter(pod -> pod.namespace().equals(namespace)
                         && pod.labels().entrySet().containsAll(labels.entrySet()))
                 .toList();
+    }
+
+    /** The pods on these nodes. Polling {@link #pods()} instead would take CPU time from the failover that is being measured. */
+    default List<PodStatus> podsOn(Set<String> nodes) {
+        return pods().stream().filter(pod -> nodes.contains(pod.node())).toList();
     }
 
     /**

@@ -21,11 +21,11 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
@@ -89,9 +89,8 @@ public final class DrainNode extends TargetedFault implements HeldFault {
     }
 
     /** Excludes DaemonSet pods, static pods and finished pods. */
-    private static List<PodStatus> evictable(Testbed testbed, Collection<String> nodes) {
-        return testbed.cluster().pods().stream()
-                .filter(pod -> nodes.contains(pod.node()))
+    private static List<PodStatus> evictable(Testbed testbed, Set<String> nodes) {
+        return testbed.cluster().podsOn(nodes).stream()
                 .filter(pod ->
                         !pod.owner().startsWith("DaemonSet/") && !pod.owner().startsWith("Node/"))
                 .filter(pod -> !pod.phase().equals("Succeeded") && !pod.phase().equals("Failed"))

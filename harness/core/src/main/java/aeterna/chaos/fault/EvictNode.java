@@ -54,7 +54,7 @@ public final class EvictNode extends TargetedFault implements OneShotFault {
         var uids = victims.stream().map(PodStatus::uid).toList();
         var evictions = new Evictions(
                 testbed,
-                () -> testbed.cluster().pods().stream()
+                () -> testbed.cluster().podsOn(nodes).stream()
                         .filter(pod -> uids.contains(pod.uid()))
                         .toList());
 

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -116,6 +117,14 @@ public final class KubeCluster implements Cluster {
     @Override
     public List<PodStatus> pods(String namespace, Map<String, String> labels) {
         return Parts.of(client.pods().inNamespace(namespace).withLabels(labels))
+                .map(PodReader::status)
+                .toList();
+    }
+
+    @Override
+    public List<PodStatus> podsOn(Set<String> nodes) {
+        return nodes.stream()
+                .flatMap(node -> Parts.of(client.pods().inAnyNamespace().withField("spec.nodeName", node)))
                 .map(PodReader::status)
                 .toList();
     }
