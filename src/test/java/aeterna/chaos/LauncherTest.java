@@ -124,6 +124,12 @@ class LauncherTest {
     }
 
     @Test
+    void upCompletesTheClassArchiveBeforeItReturns() throws Exception {
+        run(Map.of(), "up");
+        assertThat(checkout.resolve("target/launch/testbed.jsa")).exists();
+    }
+
+    @Test
     void theServiceFilesOfAllModulesAreKept() throws Exception {
         run(Map.of(), "list");
         assertThat(checkout.resolve("target/launch/classes/META-INF/services/Service"))
