@@ -125,8 +125,9 @@ class LauncherTest {
 
     @Test
     void upCompletesTheClassArchiveBeforeItReturns() throws Exception {
-        run(Map.of(), "up");
-        assertThat(checkout.resolve("target/launch/testbed.jsa")).exists();
+        var project = made("without an archive");
+        run(project, Map.of(), "up");
+        assertThat(project.resolve("target/launch/testbed.jsa")).exists();
     }
 
     @Test
