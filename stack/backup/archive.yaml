@@ -39,6 +39,11 @@ spec:
       # No retries in the S3 client: the archiver, backups and standby recovery all retry on their own.
       - name: AWS_MAX_ATTEMPTS
         value: "1"
+      # Each call makes the sidecar decode the whole Cluster, so it would spend much of a failover collecting garbage.
+      - name: GOGC
+        value: "400"
+      - name: GOMAXPROCS
+        value: "1"
       # The resident Barman client comes first, then the directories of the upstream image and of the offline image.
       - name: PATH
         value: /projected/barman:/venv/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin

@@ -171,7 +171,7 @@ spec:
                 seconds: 5
           resources:
             requests:
-              cpu: 10m
+              cpu: ${backup.pluginCpu}
               memory: 48Mi
           securityContext:
             allowPrivilegeEscalation: false

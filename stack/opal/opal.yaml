@@ -149,6 +149,9 @@ spec:
               value: "false"
             - name: OPAL_DATA_CONFIG_SOURCES
               value: '{"config":{"entries":[]}}'
+            # There is no Datadog agent, and each metric that cannot be sent is logged.
+            - name: DD_DOGSTATSD_DISABLE
+              value: "true"
             - name: OPAL_LOG_COLORIZE
               value: "false"
             - name: OPAL_LOG_LEVEL

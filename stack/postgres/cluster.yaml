@@ -98,6 +98,11 @@ spec:
       dataChecksums: true
       encoding: UTF8
       walSegmentSize: ${postgres.walSegmentSize}
+  # Each archive query starts the instance manager's program again, and a failover waits for about ten queries. These settings of the Go
+  # runtime shorten that start. They do not affect PostgreSQL.
+  env:
+    - {name: GOGC, value: "400"}
+    - {name: GOMAXPROCS, value: "1"}
   storage:
     size: ${postgres.storage}
   resources:

@@ -37,6 +37,7 @@ postgres:
   operatorLeaseSeconds: 15
   operatorRenewSeconds: 10
   operatorCpu: 100m
+  operatorCpuRequest: 100m
   operatorTcpRetries: 15
   operatorDnsTimeout: 5
   standbyTcpTimeout: 5000
@@ -72,6 +73,7 @@ opal:
   minAvailable: 1
 
 backup:
+  pluginCpu: 10m
   pluginReplicas: 1           # as in the plugin's upstream manifest
 
 # Parts that cannot be deployed as written, and the fix that a reader would try next.
@@ -193,6 +195,7 @@ changes:
       spec:
         smartShutdownTimeout: null
         projectedVolumeTemplate: null
+        env: null
         topologySpreadConstraints: null
         postgresql: {synchronous: {failoverQuorum: null}}
         affinity: {podAntiAffinityType: preferred, additionalPodAntiAffinity: null, tolerations: null}
@@ -209,6 +212,8 @@ changes:
         instanceSidecarConfiguration:
           env:
             - {name: PATH, $patch: delete}
+            - {name: GOGC, $patch: delete}
+            - {name: GOMAXPROCS, $patch: delete}
           resources: {requests: {memory: 64Mi}}
   - remove: ConfigMap/aeterna-barman-resident
     section: PostgreSQL High Availability (3.6)

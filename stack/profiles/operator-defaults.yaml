@@ -24,6 +24,7 @@ postgres:
   operatorLeaseSeconds: 15
   operatorRenewSeconds: 10
   operatorCpu: 100m
+  operatorCpuRequest: 100m
   operatorTcpRetries: 15
   operatorDnsTimeout: 5
   standbyTcpTimeout: 5000
@@ -32,10 +33,10 @@ postgres:
 changes:
   - patch: Cluster/aeterna-postgres
     section: PostgreSQL High Availability
-    why: the operator's default liveness probe, and no volume for the resident Barman
+    why: the operator's default liveness probe and environment, and no volume for the resident Barman
     with:
       metadata: {annotations: {cnpg.io/podPatch: null}}
-      spec: {projectedVolumeTemplate: null}
+      spec: {projectedVolumeTemplate: null, env: null}
   - patch: ObjectStore/aeterna-backups
     section: PostgreSQL High Availability
     why: the plugin as shipped, which starts Barman for every WAL file
@@ -44,6 +45,8 @@ changes:
         instanceSidecarConfiguration:
           env:
             - {name: PATH, $patch: delete}
+            - {name: GOGC, $patch: delete}
+            - {name: GOMAXPROCS, $patch: delete}
           resources: {requests: {memory: 64Mi}}
   - remove: ConfigMap/aeterna-barman-resident
     section: PostgreSQL High Availability

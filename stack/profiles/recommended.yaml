@@ -21,7 +21,7 @@ postgres:
   livenessFailures: 2         # one less than readiness, so a hung primary restarts in place, which is faster than a failover; an 8 s stall also restarts it
   hungStopSeconds: 1          # s; a hung process does not react to SIGTERM (default: stopDelay)
   walReceiverTimeout: 16s     # must exceed the time the old primary stays in the -rw Service (12 s), or a standby reconnects to it and hangs
-  walRetryInterval: 1s        # commits wait until the other standby reconnects; each attempt calls the resident Barman once
+  walRetryInterval: 2s        # commits wait until the other standby reconnects; with 1s, both standbys query the archive without a pause
   walSegmentSize: 2           # MB, fixed when the database is created; a failover archives the last segment and restores it twice (default: 16)
   recoveryPrefetch: "off"     # a standby queries the archive once per missing file instead of twice; each query takes seconds in a failover
   walKeepSize: 32MB           # a former primary copies all WAL before it rejoins; replication slots keep what standbys need (default: 512MB)
@@ -30,6 +30,7 @@ postgres:
   operatorLeaseSeconds: 6     # s; how long the standby operator waits for the leader; shorter than node failure detection
   operatorRenewSeconds: 4     # s; must be less than the lease
   operatorCpu: "1"            # a failover takes seconds of CPU time; the default limit of 100m stretches that to tens of seconds
+  operatorCpuRequest: 400m    # its share of a busy node; with the default of 100m, clients that reconnect delay the failover that they wait for
   operatorTcpRetries: 3       # a request to an unreachable node fails after 3 s instead of 30 s; kubelets must allow net.ipv4.tcp_retries2
   operatorDnsTimeout: 1       # s; the operator retries the lookup in time to reach its plugin
   standbyTcpTimeout: 3000     # ms; a standby pings at half of walReceiverTimeout and drops an unreachable primary after this time; promotion waits for it
@@ -118,6 +119,7 @@ backup:
   switchEvery: 60             # s; WAL is archived at least this often while there are writes: the archive's RPO
   ioTimeout: 10               # s without a response from the object store before an upload is retried; the default of 60 s would delay a stopping primary
   fetchPatience: 2            # s; the same timeout for a standby's archive queries, which delay its promotion
+  pluginCpu: 200m             # the operator waits for the plugin in each step of a failover, so it needs a share of a busy node
   pluginReplicas: 2           # the operator cannot fail over without the plugin, and a single replica could fail with the primary's node
 
 # Known issues, by kind, object and number of zones, each with a reason. `./chaos up` lists them and fails on any other issue.

@@ -114,6 +114,8 @@ class ResidentBarmanTest(unittest.TestCase):
         os.utime(self.root / old, (0, time.time() - 130))
         for name, destination, expected in (
             (streamed, "RECOVERYXLOG", (1, b"")),
+            ("00000002" + streamed[8:], "RECOVERYXLOG", (1, b"")),
+            ("00000002" + old[8:], "RECOVERYXLOG", (0, b"restored\n")),
             (old, "RECOVERYXLOG", (0, b"restored\n")),
             (missing, "RECOVERYXLOG", (0, b"restored\n")),
             ("00000002.history", "RECOVERYHISTORY", (0, b"restored\n")),

@@ -26,6 +26,7 @@ SIGNAL_CHECK_SECONDS = 0.5
 COMMAND_NOT_FOUND = 127
 WAL_NOT_FOUND = 1
 SEGMENT_NAME_LENGTH = 24
+TIMELINE_LENGTH = 8
 # Longer than a failover. A standby that still cannot stream after this time falls back to the archive.
 PREFER_STREAMING_SECONDS = 120
 
@@ -35,12 +36,21 @@ def was_just_streaming(segment: str, destination: str) -> bool:
 
     A former primary archives that segment with records that its successor never had. A standby that replays them can never follow
     the successor (docs/aeterna/findings.md). If the archive seems to lack the segment, the standby streams the rest from the primary.
+    The same applies to that segment on the successor's timeline: commits wait for this standby, and a query would delay it.
     """
     directory, name = os.path.split(destination)
     if name != "RECOVERYXLOG" or len(segment) != SEGMENT_NAME_LENGTH:
         return False
     try:
-        return time.time() - os.stat(os.path.join(directory, segment)).st_mtime < PREFER_STREAMING_SECONDS
+        previous = f"{int(segment[:TIMELINE_LENGTH], 16) - 1:08X}{segment[TIMELINE_LENGTH:]}"
+    except ValueError:
+        return False
+    return any(is_recent(os.path.join(directory, file)) for file in (segment, previous))
+
+
+def is_recent(path: str) -> bool:
+    try:
+        return time.time() - os.stat(path).st_mtime < PREFER_STREAMING_SECONDS
     except OSError:
         return False
 

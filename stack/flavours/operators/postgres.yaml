@@ -52,4 +52,4 @@ changes:
                   - --webhook-port=9443
                 env:
                   - {name: STANDBY_TCP_USER_TIMEOUT, value: "${postgres.standbyTcpTimeout}"}
-                resources: {limits: {cpu: "${postgres.operatorCpu}"}}
+                resources: {requests: {cpu: "${postgres.operatorCpuRequest}"}, limits: {cpu: "${postgres.operatorCpu}"}}

@@ -25,6 +25,8 @@ since:
   postgres.operatorLeaseSeconds: 6
   postgres.operatorRenewSeconds: 4
   postgres.operatorCpu: "1"
+  postgres.operatorCpuRequest: 100m
+  backup.pluginCpu: 10m
   postgres.operatorTcpRetries: 15
   postgres.operatorDnsTimeout: 5
   postgres.standbyTcpTimeout: 5000
