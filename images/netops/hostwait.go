@@ -12,6 +12,8 @@ type hostLoad struct {
 	CPUs int `json:"cpus"`
 	// Demand is the number of CPUs that would have been busy if no node had waited for the host.
 	Demand float64 `json:"demand"`
+	// Idle is the number of CPUs that had nothing to run.
+	Idle float64 `json:"idle"`
 }
 
 // nodeWait is how long the tasks of one node waited for a CPU, for any reason.
@@ -39,7 +41,7 @@ func (n nodeWait) longest() int64 {
 func (s *waitSampler) addHostWaits(report *waitReport, nodes []nodeWait, cpus int, utilisation float64) {
 	busy := float64(cpus) * utilisation
 	if cpus > 0 && !slices.ContainsFunc(nodes, func(node nodeWait) bool { return !node.counted }) {
-		report.Host = &hostLoad{CPUs: cpus, Demand: busy}
+		report.Host = &hostLoad{CPUs: cpus, Demand: busy, Idle: float64(cpus) - busy}
 	}
 	for _, node := range nodes {
 		share := 1.0

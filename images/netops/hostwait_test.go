@@ -73,3 +73,11 @@ func TestWithoutUsageCountersTheWaitIsNotDivided(t *testing.T) {
 		t.Errorf("got %+v", report)
 	}
 }
+
+func TestTheIdleCPUsAreReported(t *testing.T) {
+	var report waitReport
+	newWaitSampler("").addHostWaits(&report, nil, 4, 0.75)
+	if report.Host.Idle != 1 {
+		t.Errorf("got %+v, want one idle CPU", report.Host)
+	}
+}

@@ -184,7 +184,7 @@ var errPodGone = errors.New("not sent: its pod does not run")
 
 // rescanInterval limits how often a client searches for a missing pod. A search scans every process, and the host is
 // busiest during a failover.
-const rescanInterval = time.Second
+const rescanInterval = 5 * time.Second
 
 // clientPod tracks the pod that a client acts for. The client sends nothing while the pod is frozen or gone.
 type clientPod struct {

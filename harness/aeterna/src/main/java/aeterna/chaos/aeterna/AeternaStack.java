@@ -7,6 +7,7 @@ import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.aeterna.deploy.StackManifests;
 import aeterna.chaos.aeterna.deploy.StackSources;
 import aeterna.chaos.aeterna.deploy.UpstreamOperators;
+import aeterna.chaos.aeterna.observe.DuringZoneFaults;
 import aeterna.chaos.aeterna.observe.ReachedFromZones;
 import aeterna.chaos.aeterna.observe.ZoneClients;
 import aeterna.chaos.aeterna.observe.ZoneView;
@@ -175,14 +176,14 @@ public class AeternaStack extends ComponentStack {
                 .flatMap(component -> component.probedFromZones().stream())
                 .toList();
         if (seesZones && !probed.isEmpty()) {
-            observers.add(new ZoneView(settings().testbed(), NAMESPACE, probed, time));
+            observers.add(new DuringZoneFaults(new ZoneView(settings().testbed(), NAMESPACE, probed, time)));
         }
         // The clients in the zones run in pods that are deployed with the API.
         if (seesZones && !having(Api.class).isEmpty()) {
             var asked = having(ReachedFromZones.class).stream()
                     .flatMap(component -> component.askedFromZones().stream())
                     .toList();
-            observers.add(new ZoneClients(settings().testbed(), NAMESPACE, VANTAGE, asked, time));
+            observers.add(new DuringZoneFaults(new ZoneClients(settings().testbed(), NAMESPACE, VANTAGE, asked, time)));
         }
         having(Monitoring.class)
                 .forEach(monitoring -> observers.add(

@@ -21,11 +21,11 @@ import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.HasEvidence;
 import aeterna.chaos.stack.HasPlacement;
-import aeterna.chaos.stack.HasRoles;
 import aeterna.chaos.stack.HasSteadyChecks;
 import aeterna.chaos.stack.HasWaits;
 import aeterna.chaos.stack.KeepsWrites;
 import aeterna.chaos.stack.LiveFloors;
+import aeterna.chaos.stack.MovesLeader;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stack.StackContext;
@@ -43,7 +43,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public class Cache
         implements Component,
-                HasRoles,
+                MovesLeader,
                 HasPlacement,
                 HasSteadyChecks,
                 HasWaits,
@@ -178,6 +178,14 @@ public class Cache
         if (operator != By.NONE && !roles().containsValue("primary")) {
             listener.accept(Wait.cause("the cache has no primary"));
         }
+    }
+
+    /** The operator has no switchover. It promotes a replica when the primary is deleted, and there is usually only one. */
+    @Override
+    @API(status = INTERNAL)
+    public void switchOverTo(String pod) {
+        var primary = leader();
+        cluster.deletePod(namespace, primary.name(), primary.uid(), Optional.empty());
     }
 
     /** The pod that the Service routes to. */

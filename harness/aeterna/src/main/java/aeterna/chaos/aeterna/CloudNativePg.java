@@ -1,6 +1,7 @@
 package aeterna.chaos.aeterna;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Problem;
@@ -11,6 +12,9 @@ import aeterna.chaos.stack.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +29,8 @@ record CloudNativePg(Cluster cluster, String namespace) {
     private static final JsonMapper JSON = JsonMapper.shared();
     static final String API = "postgresql.cnpg.io/v1";
     private static final String NAME = "aeterna-postgres";
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSSSSX").withZone(ZoneOffset.UTC);
     static final String HEALTHY = "Cluster in healthy state";
 
     /** Times a WAL archive lookup, in nanoseconds. It has no side effect, because the first timeline has no history file. */
@@ -46,6 +52,17 @@ record CloudNativePg(Cluster cluster, String namespace) {
         return current.isEmpty() || !current.equals(status.path("targetPrimary").asString(""))
                 ? Optional.empty()
                 : Optional.of(current);
+    }
+
+    /** Does what {@code kubectl cnpg promote} does. */
+    void switchOverTo(String pod, Instant now) {
+        cluster.objects()
+                .patchStatus(
+                        new ObjectId(API, "Cluster", namespace, NAME),
+                        JSON.createObjectNode()
+                                .put("targetPrimary", pod)
+                                .put("targetPrimaryTimestamp", TIMESTAMP.format(now))
+                                .put("phase", "Switchover in progress"));
     }
 
     private Optional<JsonNode> status() {

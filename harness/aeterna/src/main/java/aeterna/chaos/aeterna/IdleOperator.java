@@ -47,15 +47,16 @@ final class IdleOperator implements SteadyCheck {
         if (operators.isEmpty()) {
             return new Look(false, "the operator is not Ready");
         }
+        if (disconnected()) {
+            return new Look(true, "the operator has no connection to the primary");
+        }
         var now = Optional.of(operators.stream().mapToDouble(this::looks).sum());
         if (!now.equals(looks)) {
             looks = now;
             since = time.nanos();
         }
         var rested = time.since(since);
-        if (rested.compareTo(KEPT) < 0 && disconnected()) {
-            return new Look(true, "the operator has no connection to the primary");
-        }
+
         return new Look(
                 rested.compareTo(KEPT) >= 0, "the operator last queried the instances " + Words.of(rested) + " ago");
     }
@@ -66,8 +67,10 @@ final class IdleOperator implements SteadyCheck {
      */
     private boolean disconnected() {
         try {
-            var states = instances.alive().stream()
-                    .filter(pod -> "primary".equals(pod.labels().get(Postgres.ROLE)))
+            var states = instances.recent().stream()
+                    .filter(pod -> pod.ready()
+                            && !pod.terminating()
+                            && "primary".equals(pod.labels().get(Postgres.ROLE)))
                     .flatMap(pod -> cluster.exec(pod.namespace(), pod.name(), "sh", "-c", "cat /proc/net/tcp*")
                             .lines())
                     .map(line -> line.strip().split("\\s+"))

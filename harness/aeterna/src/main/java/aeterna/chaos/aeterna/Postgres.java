@@ -22,10 +22,10 @@ import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.HasEvidence;
 import aeterna.chaos.stack.HasPlacement;
-import aeterna.chaos.stack.HasRoles;
 import aeterna.chaos.stack.HasSteadyChecks;
 import aeterna.chaos.stack.HasWaits;
 import aeterna.chaos.stack.KeepsWrites;
+import aeterna.chaos.stack.MovesLeader;
 import aeterna.chaos.stack.NeedsRepair;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.Selection;
@@ -45,7 +45,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public class Postgres
         implements Component,
-                HasRoles,
+                MovesLeader,
                 HasPlacement,
                 HasSteadyChecks,
                 KeepsWrites,
@@ -84,6 +84,7 @@ public class Postgres
 
     private final Cluster cluster;
     private final String namespace;
+    private final Timekeeper time;
     private final Selection pods;
     private final LedPods led;
     private final SqlEndpoint primary;
@@ -110,6 +111,7 @@ public class Postgres
         this.namespace = namespace;
         this.primary = primary;
         this.replicas = replicas;
+        this.time = time;
         pods = new Selection(cluster, namespace, LABELS);
         led = new LedPods(pods, "standby of PostgreSQL", this::leader);
         cloudNativePg = new CloudNativePg(cluster, namespace);
@@ -188,6 +190,12 @@ public class Postgres
         return pods.recent().stream()
                 .collect(Collectors.toMap(
                         PodStatus::name, pod -> holder.equals(Optional.of(pod.name())) ? "primary" : "replica"));
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public void switchOverTo(String pod) {
+        cloudNativePg.switchOverTo(pod, time.wallTime());
     }
 
     /** The endpoint of the primary, without the pooler. */

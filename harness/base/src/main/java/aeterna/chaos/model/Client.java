@@ -173,6 +173,11 @@ public record Client(
         return fourSpacings.compareTo(SETTLED) > 0 ? fourSpacings : SETTLED;
     }
 
+    /** True if the request reached the latency limit, or was shed because too many others were waiting. */
+    public boolean timedOut(Op op) {
+        return op.outcome() == Op.Outcome.SHED || op.ended() - op.scheduled() >= latencyLimit.toNanos();
+    }
+
     /** True if the load generator sent the request so late that it is no evidence about its scheduled time. */
     public boolean late(Op op) {
         return op.sent() - op.scheduled() > Math.max(spacing.toNanos(), JITTER.toNanos());

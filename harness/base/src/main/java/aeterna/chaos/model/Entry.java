@@ -24,7 +24,7 @@ public sealed interface Entry
                 LedgerEvent,
                 Entry.Timed {
     /** The current history format. {@code docs/reference/formats.md} describes each version. */
-    int FORMAT = 7;
+    int FORMAT = 8;
 
     /** The timestamp, or {@link Long#MAX_VALUE} for an entry that was computed after the experiment. */
     default long at() {

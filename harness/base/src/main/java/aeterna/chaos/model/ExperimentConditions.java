@@ -29,7 +29,8 @@ import java.util.function.Consumer;
  * @param assumed the names of the supplied classes, labels and capacity that the stack file does not list under {@code productionHas}
  * @param faultRevision {@link #TESTBED_FAULTS} at the time of the run; 1 for an existing cluster, and in histories that lack it
  * @param release what ran as the built-in stack's application
- * @param ratePercent the clients' request rates, relative to those that the scenario declares
+ * @param ratePercent the request rates that the user set, relative to those that the scenario declares
+ * @param fittedPercent the share of the request rates to which the harness lowered them in this attempt, to fit the host
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -49,9 +50,13 @@ public record ExperimentConditions(
         List<String> assumed,
         Integer faultRevision,
         TestedRelease release,
-        Integer ratePercent) {
+        Integer ratePercent,
+        Integer fittedPercent) {
     /** The {@link #ratePercent} of a run that does not scale its request rates. */
     public static final int FULL_RATE = 100;
+
+    /** The lowest {@link #fittedPercent}. Below it, a client would need minutes to show that it is within its error budget. */
+    public static final int LOWEST_FITTED_RATE = 25;
 
     /**
      * The revision of the testbed's faults. Increment it when a correction changes what they measure, so that earlier times are not
@@ -76,6 +81,7 @@ public record ExperimentConditions(
         faultRevision = faultRevision == null ? 1 : faultRevision;
         release = release == null ? TestedRelease.UNKNOWN : release;
         ratePercent = Objects.requireNonNullElse(ratePercent, FULL_RATE);
+        fittedPercent = Objects.requireNonNullElse(fittedPercent, FULL_RATE);
     }
 
     /** The conditions of a run whose other conditions are unknown so far. */
@@ -104,6 +110,7 @@ public record ExperimentConditions(
                 List.of(),
                 1,
                 TestedRelease.UNKNOWN,
+                FULL_RATE,
                 FULL_RATE);
     }
 
@@ -152,6 +159,10 @@ public record ExperimentConditions(
         return with(copy -> copy.ratePercent = percent);
     }
 
+    public ExperimentConditions withFittedRate(int percent) {
+        return with(copy -> copy.fittedPercent = percent);
+    }
+
     private ExperimentConditions with(Consumer<ConditionsCopy> change) {
         var copy = new ConditionsCopy();
         change.accept(copy);
@@ -173,7 +184,8 @@ public record ExperimentConditions(
                 copy.assumed,
                 copy.faultRevision,
                 copy.release,
-                copy.ratePercent);
+                copy.ratePercent,
+                copy.fittedPercent);
     }
 
     /** The components that a copy may change, so that each copy method names only its changes. */
@@ -190,5 +202,6 @@ public record ExperimentConditions(
         int faultRevision = faultRevision();
         TestedRelease release = release();
         int ratePercent = ratePercent();
+        int fittedPercent = fittedPercent();
     }
 }

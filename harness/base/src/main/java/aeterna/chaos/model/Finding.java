@@ -223,11 +223,19 @@ public record Finding(
     /** Whether the promise was missed, even if the miss is excused. */
     @API(status = INTERNAL)
     public boolean missed() {
-        return verdict == Verdict.BROKEN
-                || excused
-                || reason == Reason.CPU_STARVED
-                || reason == Reason.IMMOVABLE_VOLUME
-                || overLimit();
+        return verdict == Verdict.BROKEN || excused || starved() || reason == Reason.IMMOVABLE_VOLUME || overLimit();
+    }
+
+    /** Whether it is a miss that the host's lack of CPUs may explain. */
+    @API(status = INTERNAL)
+    public boolean starved() {
+        return reason == Reason.CPU_STARVED || (reason == Reason.OVERLOADED && excused);
+    }
+
+    /** A VOID copy of a miss on a host that was overloaded before the fault. */
+    @API(status = INTERNAL)
+    public Finding voidedByOverload(String why) {
+        return voidedBy(Reason.OVERLOADED, why).changed(copy -> copy.excused = true);
     }
 
     /** Turns a miss into a VOID that still counts in the {@code Series}, so a retry cannot replace it. */

@@ -26,6 +26,11 @@ public record History(List<Entry> entries) {
         return (Entry.Began) entries.get(0);
     }
 
+    /** The percentage to which the harness lowered this attempt's request rates; 100 if it did not. */
+    public int fittedPercent() {
+        return began().setting().conditions().fittedPercent();
+    }
+
     /** All entries of a kind, in order. */
     public <E extends Entry> Stream<E> all(Class<E> kind) {
         var candidates =
@@ -197,6 +202,11 @@ public record History(List<Entry> entries) {
             case FAULT_MISSED, PROBER_STALLED, INTERRUPTED, TESTBED_LOST, NONE -> true;
             default -> injectedAt().isEmpty();
         };
+    }
+
+    /** Whether the warm-up left too little CPU, and the runner responded in that way. */
+    public boolean metShortageWith(RunEvent.ShortageResponse response) {
+        return all(RunEvent.CpuShortage.class).anyMatch(shortage -> shortage.response() == response);
     }
 
     /** Whether a custom check failed between the fault and the end of the experiment's validity. */

@@ -13,10 +13,10 @@ public interface Observer {
     @API(status = INTERNAL)
     Watch watch(Recorder recorder);
 
-    /** This observer at a percentage of its request rate, if it sends requests to the stack. */
+    /** Whether it sends requests that no promise needs. A lowered load leaves it out. */
     @API(status = INTERNAL)
-    default Observer atRate(int percent) {
-        return this;
+    default boolean addsLoad() {
+        return false;
     }
 
     /** A watch under way. */

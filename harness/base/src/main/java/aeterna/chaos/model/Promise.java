@@ -50,6 +50,12 @@ public interface Promise {
         return Optional.empty();
     }
 
+    /** The longest request interval to which the harness may slow a client without blurring this promise; empty for any. */
+    @API(status = INTERNAL)
+    default Optional<Duration> longestInterval() {
+        return limit().map(limit -> limit.dividedBy(10));
+    }
+
     /** How long that client must be observed after the fault, and again after its removal, to judge the promise. */
     @API(status = INTERNAL)
     default Duration observation(Client client, JudgeSettings settings) {

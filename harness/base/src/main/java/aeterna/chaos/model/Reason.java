@@ -68,7 +68,7 @@ public enum Reason {
     NOT_APPLICABLE,
     /** The stack or its clients were not healthy before the fault. */
     UNSTEADY,
-    /** The stack was healthy until the clients started, and then answered them too slowly. */
+    /** The clients overloaded the stack or the host before the fault. */
     OVERLOADED,
     /** The experiment was refused: it exceeds its blast radius, or its request rate is too low for a promise. */
     REFUSED,

@@ -3,6 +3,7 @@ package aeterna.chaos.model;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,8 +60,53 @@ public sealed interface RunEvent extends Entry {
      * The load on the testbed's host.
      *
      * @param demand how many CPUs would have been busy if no node had waited for the host
+     * @param idle how many CPUs were idle; empty before format 8
      */
-    record HostLoad(int cpus, double demand) {}
+    record HostLoad(int cpus, double demand, Optional<Double> idle) {
+        public HostLoad(int cpus, double demand) {
+            this(cpus, demand, Optional.empty());
+        }
+    }
+
+    /**
+     * The warm-up left too little CPU for a failover.
+     *
+     * @param idle the median of the idle CPUs
+     * @param needed how many CPUs the load and a failover need together
+     */
+    record CpuShortage(long at, int cpus, double idle, int needed, ShortageResponse response) implements RunEvent {
+        /** Such as {@code 0.2 of the host's 2 CPUs were idle before the fault, and this load needs about 3 CPUs}. */
+        public String statement() {
+            return String.format(
+                    Locale.ROOT,
+                    "%.1f of the host's %d CPUs were idle before the fault, and this load needs about %d CPUs",
+                    idle,
+                    cpus,
+                    needed);
+        }
+    }
+
+    /** What the runner does about a {@link CpuShortage}. */
+    enum ShortageResponse {
+        /** It starts another attempt at lower request rates. */
+        LOWER,
+        /** It ends the attempt, so that the reference of the comparison chooses the rates. */
+        AWAIT_REFERENCE,
+        /** It ends the attempt, because the rates are the lowest useful ones. */
+        REFUSE,
+        /** It injects the fault. */
+        PROCEED
+    }
+
+    /** The host had no idle CPU for that much of an outage. It is recorded with the findings. */
+    record OutageSaturated(long at, Duration saturated, Duration outage) implements RunEvent {}
+
+    /**
+     * The fault hit a component's leader. It is recorded with the findings.
+     *
+     * @param replacedAfter the time from the fault until another pod led; empty if none did
+     */
+    record LeaderHit(long at, String component, String pod, Optional<Duration> replacedAfter) implements RunEvent {}
 
     /**
      * A custom check was evaluated from {@code began} until {@code at}.

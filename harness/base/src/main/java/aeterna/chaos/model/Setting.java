@@ -76,15 +76,20 @@ public record Setting(
 
     /** A copy with another run name. */
     public Setting in(String otherRun) {
-        return copy(otherRun, trial, seed);
+        return copy(otherRun, trial, seed, conditions);
     }
 
     /** A copy for another trial. */
     public Setting with(Trial other, long otherSeed) {
-        return copy(run, other, otherSeed);
+        return copy(run, other, otherSeed, conditions);
     }
 
-    private Setting copy(String run, Trial trial, long seed) {
+    /** A copy for an attempt whose request rates were lowered to that percentage. */
+    public Setting fitted(int percent) {
+        return copy(run, trial, seed, conditions.withFittedRate(percent));
+    }
+
+    private Setting copy(String run, Trial trial, long seed, ExperimentConditions conditions) {
         return new Setting(
                 run,
                 scenario,

@@ -26,6 +26,9 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.RecoveryOverdue.class,
             RunEvent.CheckEvaluated.class,
             RunEvent.NotTested.class,
+            RunEvent.CpuShortage.class,
+            RunEvent.OutageSaturated.class,
+            RunEvent.LeaderHit.class,
             LedgerEvent.ClientNoticed.class,
             LedgerEvent.WritesFound.class,
             RunEvent.ServiceMeasured.class);

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.Trial;
@@ -34,6 +35,8 @@ public final class JudgedTrials {
     private TestedRelease release = TestedRelease.UNKNOWN;
     private List<String> assumed = List.of();
     private int rate = ExperimentConditions.FULL_RATE;
+    private int fitted = ExperimentConditions.FULL_RATE;
+    private Optional<Trial> next = Optional.empty();
     private Expectation expected = Expectation.held();
     private String profile = "recommended";
     private List<String> substitutes = List.of();
@@ -98,6 +101,36 @@ public final class JudgedTrials {
     /** The next trials run at that percentage of their request rates. */
     public JudgedTrials rate(int percent) {
         rate = percent;
+        return this;
+    }
+
+    /** The harness has lowered the request rates of the next trials to that percentage. */
+    public JudgedTrials fitted(int percent) {
+        fitted = percent;
+        return this;
+    }
+
+    /** The next history is that attempt. */
+    public JudgedTrials as(Trial attempt) {
+        next = Optional.of(attempt);
+        return this;
+    }
+
+    /** A recovery that was late, and that CPU starvation excuses. */
+    public JudgedTrials starved() {
+        return trial(recovery(2_000L * limit).voidedBy(Reason.CPU_STARVED, "starved"));
+    }
+
+    /** An attempt that ended before its fault, because the host was short of CPUs. */
+    public JudgedTrials shortOfCpu(RunEvent.ShortageResponse response) {
+        trial();
+        var last = histories.size() - 1;
+        histories.set(
+                last,
+                new History(List.of(
+                        histories.get(last).began(),
+                        new RunEvent.CpuShortage(1, 2, 0, 3, response),
+                        new Entry.Judged(9, Verdict.VOID, "too high", Reason.OVERLOADED))));
         return this;
     }
 
@@ -169,11 +202,12 @@ public final class JudgedTrials {
                 .withFaultRevision(faultRevision)
                 .withRelease(release)
                 .withRate(rate)
+                .withFittedRate(fitted)
                 .withAdaptations(assumed, assumed);
         var setting = new Setting(
                 run,
                 scenario,
-                new Trial(histories.size() + 1, Trial.OPEN_ENDED, 1),
+                next.orElse(new Trial(histories.size() + 1, Trial.OPEN_ENDED, 1)),
                 7,
                 "fake",
                 "two-nodes",

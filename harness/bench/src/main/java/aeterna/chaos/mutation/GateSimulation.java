@@ -15,6 +15,8 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.rounds.RoundRules;
 import aeterna.chaos.rounds.Rounds;
 import aeterna.chaos.rounds.StackVersion;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,16 +29,28 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /**
  * Runs the real gate and its trial rule on times that are drawn from a baseline's noise. Each run gets a new baseline with as many
- * trials as the measured one. A drawn time above its limit is BROKEN, which is expected only if the measured baseline has a miss.
+ * trials as the measured one. The noise is taken to be the host's, so a drawn time above its limit is excused if the fastest measured time
+ * would have kept the limit. Any other miss is BROKEN, which is expected only if the measured experiment was BROKEN.
  *
  * @param durations how long one trial of each experiment takes
  */
 public record GateSimulation(Baseline measured, NoiseModel noise, Function<String, Duration> durations) {
     private static final String RECOVERY = "recoveryTime";
+    private static final String SLOW_HOST = "slow-host.json";
+
+    /** Trials of the group {@code gate} on two slow, shared CPUs. */
+    public static Baseline slowHost() {
+        try (var in = GateSimulation.class.getResourceAsStream(SLOW_HOST)) {
+            return Baseline.parse(SLOW_HOST, in.readAllBytes());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
 
     /** How a time is drawn. A few trials do not show the shape of a distribution, so there are two. */
     public enum NoiseModel {
@@ -73,8 +87,8 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         return gates(
                 runs,
                 () -> new GatePolicy(redrawn(random)),
-                (name, version, number, elapsed) ->
-                        trial("release", name, number, slower.contains(name) ? by : Duration.ZERO, 1, random));
+                (name, version, attempt, elapsed) ->
+                        trial("release", name, attempt, slower.contains(name) ? by : Duration.ZERO, 1, random));
     }
 
     /**
@@ -88,10 +102,10 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         return gates(
                 runs,
                 () -> policy,
-                (name, version, number, elapsed) -> trial(
+                (name, version, attempt, elapsed) -> trial(
                         "release",
                         name,
-                        number,
+                        attempt,
                         version == StackVersion.RELEASE && slower.contains(name) ? by : Duration.ZERO,
                         1 + drift * elapsed.toSeconds() / 3_600,
                         random));
@@ -121,20 +135,22 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         var histories = new ArrayList<History>();
         measured.scenarios().forEach((name, scenario) -> {
             for (var number = 1; number <= Math.max(1, scenario.trials().of()); number++) {
-                histories.add(trial("baseline", name, number, Duration.ZERO, 1, random));
+                histories.add(
+                        trial("baseline", name, new Trial(number, Trial.OPEN_ENDED, 1), Duration.ZERO, 1, random));
             }
         });
         return Baseline.of(histories);
     }
 
-    private History trial(String run, String name, int number, Duration delay, double factor, Random random) {
+    private History trial(String run, String name, Trial trial, Duration delay, double factor, Random random) {
         var findings = new ArrayList<Finding>();
         var mayBreak = new ArrayList<String>();
         measured.scenarios().get(name).promises().forEach((id, promise) -> {
             if (!promise.measuredMs().isEmpty() && Double.isFinite(promise.limitMillis())) {
                 var time = Duration.ofMillis(Math.round(factor * draw(promise.measuredMs(), random)));
-                findings.add(finding(id, promise, id.equals(RECOVERY) ? time.plus(delay) : time));
-                if (promise.trials().kept() < promise.trials().of()) {
+                findings.add(finding(id, promise, time, id.equals(RECOVERY) ? delay : Duration.ZERO));
+                if (measured.scenarios().get(name).verdict() == Verdict.BROKEN
+                        && promise.trials().kept() < promise.trials().of()) {
                     mayBreak.add(id);
                 }
             }
@@ -145,7 +161,7 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         var setting = new Setting(
                 run,
                 name,
-                new Trial(number, Trial.OPEN_ENDED, 1),
+                trial,
                 1,
                 measured.provider(),
                 measured.topology(),
@@ -156,15 +172,22 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         var entries = new ArrayList<Entry>();
         entries.add(new Entry.Began(0, Instant.EPOCH, setting, name, "simulated", Hold.oneShot(), List.of()));
         entries.addAll(findings);
+        var verdicts = findings.stream().map(Finding::verdict).toList();
         entries.add(new Entry.Judged(
-                1, findings.stream().anyMatch(Finding::overLimit) ? Verdict.BROKEN : Verdict.HELD, "simulated"));
+                1,
+                Stream.of(Verdict.BROKEN, Verdict.VOID)
+                        .filter(verdicts::contains)
+                        .findFirst()
+                        .orElse(Verdict.HELD),
+                "simulated"));
         return new History(entries);
     }
 
-    private static Finding finding(String id, PromiseRecord promise, Duration time) {
+    private static Finding finding(String id, PromiseRecord promise, Duration drawn, Duration delay) {
+        var time = drawn.plus(delay);
         var limit = Duration.ofMillis(Math.round(promise.limitMillis()));
         var late = time.compareTo(limit) > 0;
-        return new Finding(
+        var finding = new Finding(
                 promise.text(),
                 late ? Verdict.BROKEN : Verdict.HELD,
                 Optional.of(limit),
@@ -174,6 +197,8 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
                 List.of(),
                 id,
                 late ? Reason.LATE : Reason.NONE);
+        var fastest = delay.plusMillis(Collections.min(promise.measuredMs()));
+        return late && fastest.compareTo(limit) <= 0 ? finding.voidedBy(Reason.CPU_STARVED, "simulated") : finding;
     }
 
     private double draw(List<Long> times, Random random) {

@@ -46,6 +46,32 @@ final class HostShortageMutants {
                         late(Reason.NEVER_RECOVERED),
                         s -> s.starvedByHost(0, 300, 0.9).store().refuses(after(0))),
                 defect(
+                        "times out for ever on a host that was overloaded before the fault",
+                        unproven(Reason.OVERLOADED),
+                        s -> s.overloaded(0.7).unhealthy(after(1)).store().hangs(after(0))),
+                defect(
+                        "times out for ever, and saturates the host only after the fault",
+                        late(Reason.NEVER_RECOVERED),
+                        s -> s.podWaits(0.7).store().hangs(after(0))),
+                defect(
+                        "times out for ever on an overloaded host, but hardly waits for it",
+                        late(Reason.NEVER_RECOVERED),
+                        s -> s.overloaded(0.1).store().hangs(after(0))),
+                defect(
+                        "refuses for ever on an overloaded host",
+                        late(Reason.NEVER_RECOVERED),
+                        s -> s.overloaded(0.7).store().refuses(after(0))),
+                defect(
+                        "never fails over on an overloaded host",
+                        late(Reason.ENDED_BY_HEALING),
+                        s -> s.holdFor(40).overloaded(0.7).store().hangs(untilRemoval())),
+                defect(
+                        "is always late, and starved only in its first attempt",
+                        late(Reason.LATE),
+                        s -> s.starvedByHost(0, s.attempt() == 1 ? 40 : 0, 0.8)
+                                .store()
+                                .refuses(between(0, 40))),
+                defect(
                         "flaps for ever on a busy host",
                         late(Reason.RELAPSED),
                         s -> s.starvedByHost(0, 300, 0.4).store().refuses(cycling(3, 4))),

@@ -10,6 +10,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.run.Experiment;
+import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.run.RunContext;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -42,15 +44,20 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
         return new SimulatedRuns(directory, ledger, other);
     }
 
-    /** One trial, repeated as {@code ./chaos run --into} would repeat it. */
+    /** One trial, repeated as {@code ./chaos run} would repeat it. */
     public List<History> trial(Consumer<Simulation> script, Expectation expected) {
-        var histories = new ArrayList<History>();
-        for (var attempt = 1; attempt <= 2; attempt++) {
-            for (var trial : Repetition.toComplete(histories, 1, false).trials()) {
-                histories.add(once(script, trial, attempt, expected));
-            }
+        return attempts(Repetition.of(1, true), trial -> once(script, trial, trial.attempt(), expected));
+    }
+
+    /** The attempts that the runner would make at the first trial. */
+    public static List<History> attempts(Repetition repetition, Function<Trial, History> attempt) {
+        var attempts = new ArrayList<History>();
+        for (var trial = repetition.trials().get(0);
+                attempts.isEmpty() || repetition.repeats(attempts);
+                trial = trial.again()) {
+            attempts.add(attempt.apply(trial));
         }
-        return histories;
+        return attempts;
     }
 
     /** Several trials, none of them repeated. */
@@ -121,7 +128,8 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
                     directory,
                     new PreviousExperiment(),
                     ledger.get(),
-                    List.of());
+                    List.of(),
+                    LoadLevel.UNCHANGED);
             return new Runner(testbed, time, journal, histories, context, Progress.none())
                     .run(experiment)
                     .history();

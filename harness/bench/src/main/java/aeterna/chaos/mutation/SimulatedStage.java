@@ -3,6 +3,7 @@ package aeterna.chaos.mutation;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.rounds.RoundStage;
 import aeterna.chaos.rounds.StackVersion;
@@ -24,9 +25,9 @@ final class SimulatedStage implements RoundStage {
     private StackVersion deployed = StackVersion.RELEASE;
     private Duration elapsed = Duration.ZERO;
 
-    /** Makes up the result of one trial. */
+    /** Makes up the result of one attempt. */
     interface TrialSource {
-        History trial(String experiment, StackVersion version, int number, Duration elapsed);
+        History trial(String experiment, StackVersion version, Trial trial, Duration elapsed);
     }
 
     SimulatedStage(Map<String, Duration> durations, TrialSource source) {
@@ -66,10 +67,12 @@ final class SimulatedStage implements RoundStage {
 
     @Override
     public List<History> run(String experiment, Repetition trial) {
-        var history = source.trial(experiment, deployed, trial.trials().get(0).number(), elapsed);
-        histories.get(deployed).add(history);
-        elapsed = elapsed.plus(durations.get(experiment));
-        return List.of(history);
+        return SimulatedRuns.attempts(trial, attempt -> {
+            var history = source.trial(experiment, deployed, attempt, elapsed);
+            histories.get(deployed).add(history);
+            elapsed = elapsed.plus(durations.get(experiment));
+            return history;
+        });
     }
 
     @Override

@@ -161,6 +161,24 @@ public final class Simulation {
         return waits(from, until, waiting, Optional.of(new RunEvent.HostLoad(2, 2 + waiting)));
     }
 
+    /** The host has no spare CPU before the fault. Afterwards, a Ready pod waits for it for that share of the time. */
+    public Simulation overloaded(double waiting) {
+        sees(-1, at -> new RunEvent.CpuShortage(at, 2, 0, 4, RunEvent.ShortageResponse.PROCEED));
+        return podWaits(waiting);
+    }
+
+    Simulation podWaits(double waiting) {
+        var second = ofSeconds(1).toNanos();
+        var waited = Map.of("first", Duration.ofNanos((long) (waiting * second)));
+        for (var end = 1; end <= 400; end++) {
+            sees(
+                    end,
+                    at -> new RunEvent.CpuWaited(
+                            at - second, at, waited, Map.of(), Optional.of(new RunEvent.HostLoad(2, 3))));
+        }
+        return this;
+    }
+
     private Simulation waits(int from, int until, double waiting, Optional<RunEvent.HostLoad> host) {
         var second = ofSeconds(1).toNanos();
         var waited = Map.of(SimulatedFault.NODE, Duration.ofNanos((long) (waiting * second)));

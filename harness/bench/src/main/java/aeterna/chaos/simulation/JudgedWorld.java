@@ -4,12 +4,12 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.mutation.Ruling;
+import aeterna.chaos.mutation.SimulatedRuns;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.simulation.truth.GroundTruth;
 import aeterna.chaos.simulation.truth.World;
 import aeterna.chaos.simulation.truth.WorldShrinker;
 import aeterna.chaos.simulation.truth.WorseWorlds;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param reasons the judge's explanation of each attempt
  */
 public record JudgedWorld(World world, GroundTruth truth, Ruling ruling, List<String> reasons) {
-    private static final int MOST_ATTEMPTS = 2;
+
     private static final List<String> DATA_PROMISES =
             List.of("noDataLoss", "lossWindow", "noDuplicateWrites", "noRefusedWriteStored", "noWrongRead");
 
@@ -32,12 +32,9 @@ public record JudgedWorld(World world, GroundTruth truth, Ruling ruling, List<St
 
     /** Runs one trial, and repeats it if {@code chaos run} would. It leaves no file. */
     public static JudgedWorld of(World world) {
-        var attempts = new ArrayList<History>();
-        for (var attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
-            for (var trial : Repetition.toComplete(attempts, 1, false).trials()) {
-                attempts.add(new WorldExperiment(attempt == 1 ? world : world.repeated()).run(trial));
-            }
-        }
+        var worlds = Stream.iterate(world, World::repeated).iterator();
+        var attempts =
+                SimulatedRuns.attempts(Repetition.of(1, true), trial -> new WorldExperiment(worlds.next()).run(trial));
         return new JudgedWorld(
                 world,
                 GroundTruth.of(world),

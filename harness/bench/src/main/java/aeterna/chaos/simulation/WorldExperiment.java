@@ -51,6 +51,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Builds and runs one attempt at the experiment that a world describes. */
 final class WorldExperiment {
@@ -115,7 +117,7 @@ final class WorldExperiment {
                                                 >= unhealthy.get().seconds(),
                                 "as simulated")))
                 .under(workloads.toArray(Workload[]::new))
-                .watchedBy(pods.observer(time), this::watchHost)
+                .watchedBy(pods.observer(time), this::watchHost, this::watchOverload)
                 .promise(promises.toArray(Promise[]::new))
                 .judgedBy(world.first(AllowedLag.class)
                         .map(lag -> JudgeSettings.DEFAULT.withLag(seconds(lag.seconds())))
@@ -147,6 +149,24 @@ final class WorldExperiment {
                     }
                 }));
         return () -> open.set(false);
+    }
+
+    private Observer.Watch watchOverload(Recorder recorder) {
+        var overload = world.first(Trait.HostOverload.class);
+        if (overload.isEmpty()) {
+            return () -> {};
+        }
+        var waits = IntStream.range(0, world.replicas())
+                .boxed()
+                .collect(Collectors.toMap(
+                        WorldPods::replica, any -> seconds(overload.get().share())));
+        var load = Optional.of(new RunEvent.HostLoad(2, 3, Optional.of(0.0)));
+        var second = seconds(1);
+        return time.every(
+                        second,
+                        second,
+                        () -> recorder.record(new RunEvent.CpuWaited(
+                                time.nanos() - second.toNanos(), time.nanos(), waits, Map.of(), load)))::close;
     }
 
     private Workload client(String name, World of, WorldService service) {

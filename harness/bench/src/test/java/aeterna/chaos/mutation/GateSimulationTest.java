@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.gate.Baseline;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The gate's error rates with the noise of the committed baseline. */
+/** The gate's error rates with the noise of a slow host. */
 class GateSimulationTest {
     private static GateSimulation simulation(GateSimulation.NoiseModel noise) {
-        return new GateSimulation(
-                Baseline.read(Path.of("reports/baseline.json")).orElseThrow(), noise, name -> Duration.ofSeconds(90));
+        return new GateSimulation(GateSimulation.slowHost(), noise, name -> Duration.ofSeconds(90));
     }
 
     @ParameterizedTest

@@ -6,7 +6,8 @@ import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.rounds.RoundRules;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class RoundsTest {
     private static final long STARVED = -1;
     private static final long NEVER = -2;
+    private static final long TOO_HEAVY = -3;
     private static final Map<String, Duration> BOTH =
             Map.of("long", Duration.ofMinutes(3), "short", Duration.ofMinutes(1));
     private static final Map<String, Duration> SHORT = Map.of("short", Duration.ofMinutes(1));
@@ -32,27 +34,30 @@ class RoundsTest {
     private final Map<String, Long> seconds = new HashMap<>();
     private final List<String> order = new ArrayList<>();
     private final SimulatedStage stage =
-            new SimulatedStage(BOTH, (name, version, number, elapsed) -> trial(name, version, number));
+            new SimulatedStage(BOTH, (name, version, attempt, elapsed) -> trial(name, version, attempt));
     private final GatePolicy baseline = new GatePolicy(Baseline.of(BOTH.keySet().stream()
             .flatMap(name -> new JudgedTrials("before", name)
                     .recovered(10_000, 10_100, 9_900, 10_000, 10_000, 10_000).histories().stream())
             .toList()));
     private final GatePolicy paired = baseline.against("main", List.of());
 
-    private History trial(String name, StackVersion version, int number) {
+    private History trial(String name, StackVersion version, Trial attempt) {
         var label = version == StackVersion.RELEASE ? name : name.toUpperCase(Locale.ROOT);
         order.add(label);
-        long time = seconds.getOrDefault(label + number, seconds.getOrDefault(label, 10L));
-        var trials = new JudgedTrials("now", name).recovered(new long[number - 1]);
+        var ofTrial = label + attempt.number();
+        long time = seconds.getOrDefault(
+                ofTrial + "." + attempt.attempt(), seconds.getOrDefault(ofTrial, seconds.getOrDefault(label, 10L)));
+        var trials = new JudgedTrials("now", name).as(attempt);
         if (time == STARVED) {
-            trials.trial(trials.recovery(Verdict.VOID, Optional.of(Duration.ofSeconds(60)))
-                    .withReason(Reason.CPU_STARVED));
+            trials.starved();
+        } else if (time == TOO_HEAVY) {
+            trials.shortOfCpu(RunEvent.ShortageResponse.AWAIT_REFERENCE);
         } else if (time == NEVER) {
             trials.trial(trials.recovery(Verdict.BROKEN, Optional.empty()));
         } else {
             trials.recovered(time * 1_000);
         }
-        return trials.histories().get(number - 1);
+        return trials.histories().get(0);
     }
 
     private GateResult run(GatePolicy policy, Map<String, Duration> experiments, int minutes) {
@@ -95,17 +100,46 @@ class RoundsTest {
     }
 
     @Test
-    void aStarvedMissGetsNoMoreTrials() {
+    void aTrialThatStaysStarvedGetsNoMoreTrials() {
         seconds.put("short1", STARVED);
         assertThat(run(baseline, BOTH, 99).exitCode()).isEqualTo(3);
-        assertThat(order()).isEqualTo("short long");
+        assertThat(order()).isEqualTo("short short short long");
+    }
+
+    @Test
+    void twoGoodAttemptsOutweighAStarvedOne() {
+        seconds.put("short1.1", STARVED);
+        assertThat(run(baseline, BOTH, 99).exitCode()).isZero();
+        assertThat(order()).isEqualTo("short short short long");
+    }
+
+    @Test
+    void furtherAttemptsHideNoSlowdown() {
+        seconds.putAll(Map.of("short1.1", STARVED, "short", 18L));
+        assertThat(run(paired, SHORT, 99).exitCode()).isOne();
+    }
+
+    @Test
+    void aResumedGateContinuesTheAttempts() {
+        seconds.put("short1.1", STARVED);
+        new Rounds(new RoundRules(baseline, 1, Optional.empty(), Optional.empty(), false), stage, BOTH).run();
+        assertThat(stage.result(baseline).exitCode()).isEqualTo(3);
+        assertThat(run(baseline, BOTH, 99).exitCode()).isZero();
+        assertThat(order()).isEqualTo("short long short short");
+    }
+
+    @Test
+    void aReleaseThatDoesNotFitTheHostWaitsForTheReference() {
+        seconds.put("short1.1", TOO_HEAVY);
+        assertThat(run(paired, SHORT, 99).exitCode()).isZero();
+        assertThat(order()).isEqualTo("short SHORT short SHORT short");
     }
 
     @Test
     void aFixedNumberRunsInFullAndStarvedMissesNeverFailTheGate() {
         seconds.put("short", STARVED);
         new Rounds(new RoundRules(baseline, 8, Optional.empty(), Optional.empty(), true), stage, BOTH).run();
-        assertThat(order()).isEqualTo("short long ".repeat(8).strip());
+        assertThat(order()).isEqualTo("short short short long ".repeat(8).strip());
         assertThat(stage.result(baseline).exitCode()).isEqualTo(3);
     }
 
@@ -162,13 +196,13 @@ class RoundsTest {
     void aReferenceWithoutEvidenceLeavesTheGateUndecided() {
         seconds.put("SHORT", STARVED);
         assertThat(run(paired, SHORT, 99).unproven()).singleElement().asString().contains("the reference was VOID");
-        assertThat(order).hasSize(6);
+        assertThat(order).hasSize(12);
     }
 
     @Test
     void aStarvedTrialOfTheReferenceHidesNoSlowdown() {
         seconds.putAll(Map.of("SHORT1", STARVED, "short", 18L));
         assertThat(run(paired, SHORT, 99).exitCode()).isOne();
-        assertThat(order).hasSize(10);
+        assertThat(order).hasSize(12);
     }
 }

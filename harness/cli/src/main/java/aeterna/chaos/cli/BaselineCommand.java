@@ -62,13 +62,7 @@ final class BaselineCommand implements Callable<Integer> {
         }
         var histories = only.isEmpty() ? report.histories() : selected(report);
         var file = baselineFile.file(cliContext.home()).toAbsolutePath();
-        var stored = add ? Baseline.read(file) : Optional.<Baseline>empty();
-        var settings =
-                histories.stream().map(history -> history.began().setting()).toList();
-        // The shipped baseline's times must not become the user's unless they apply to this machine.
-        var before = stored.filter(earlier -> !earlier.shipped()
-                || settings.stream()
-                        .allMatch(setting -> earlier.mismatch(setting).isEmpty()));
+        var before = add ? Baseline.readOwn(file) : Optional.<Baseline>empty();
         var made = before.isEmpty() ? Baseline.of(histories) : Baseline.proven(histories);
         var baseline = before.map(earlier -> earlier.and(made)).orElse(made);
         try {
@@ -81,11 +75,8 @@ final class BaselineCommand implements Callable<Integer> {
                     unwritable);
         }
         var out = cliContext.out();
-        if (before.isEmpty()
-                && stored.filter(shipped -> shipped.concerns(settings.get(0))).isPresent()) {
-            out.println("replaced the shipped baseline, which does not apply to this run");
-        }
-        baseline.hostCaveat(settings.get(0)).ifPresent(out::println);
+
+        baseline.hostCaveat(histories.get(0).began().setting()).ifPresent(out::println);
         before.ifPresent(earlier -> earlier.disagreements(made)
                 .forEach(line -> out.println("verdicts differ, recorded as a pass rate: " + line)));
         Baseline.unproven(histories).forEach(line -> out.println("not added: " + line));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.aeterna.plan.HaRequirements;
 import aeterna.chaos.expect.Expectations;
-import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.model.Expectation;
@@ -105,7 +104,7 @@ class CatalogueTest {
     @Test
     void theGateCoversTheMissionAndAcceptsNoBrokenPromise() {
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
-        // It needs a release, so the shipped baseline lacks it. ReleasePlanTest checks its expectation.
+        // It needs a release. ReleasePlanTest checks its expectation.
         var upgrade = "HelmUpgradeScenario.isServedThroughout";
         assertThat(catalogue.chosen(List.of("gate")))
                 .extracting(Object::toString)
@@ -121,11 +120,7 @@ class CatalogueTest {
                         "ZoneOutageScenario.thePrimarysZoneLosesPower",
                         "PowerCutScenario.everyCommitSurvivesWhenAllInstancesLosePower")
                 .allSatisfy(name -> assertThat(expectations.of(name, "recommended", "k3s-offline", "k3s"))
-                        .isEqualTo(Expectation.held()))
-                .isSubsetOf(Baseline.read(Path.of("reports/baseline.json"))
-                        .orElseThrow()
-                        .scenarios()
-                        .keySet());
+                        .isEqualTo(Expectation.held()));
     }
 
     @Test

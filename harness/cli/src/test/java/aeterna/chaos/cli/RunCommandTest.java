@@ -221,7 +221,7 @@ class RunCommandTest {
                         "--trials=auto",
                         "--trial-budget=10m",
                         "--gate",
-                        "--baseline=reports/baseline.json",
+                        "--baseline=src/test/released/9f2acc17/baseline.json",
                         "--max-slowdown=50")
                 .trials();
         assertThat(trials.budget()).contains(Duration.ofMinutes(10));
@@ -313,7 +313,7 @@ class RunCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--trials=1", "--baseline=reports/baseline.json"})
+    @ValueSource(strings = {"--trials=1", "--baseline=src/test/released/9f2acc17/baseline.json"})
     void anOptionThatContradictsAReferenceIsRefused(String option) {
         assertThatThrownBy(() -> request("--against=main", option))
                 .isInstanceOf(Problem.class)

@@ -380,9 +380,9 @@ class ShardMergeTest {
             new ShardFile(file.plan(), true, true, true, file.attempts()).write(shard(index));
         }
         assertThat(merge(baseline())).as(this::said).isZero();
-        // The project's own baseline is of another provider.
+
         assertThat(merge()).isZero();
-        assertThat(said()).contains("with the shipped baseline", "Gate passed; times were not compared");
+        assertThat(said()).contains("no baseline is in use", "Gate passed; times were not compared");
     }
 
     @Test

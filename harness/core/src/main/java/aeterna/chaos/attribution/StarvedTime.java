@@ -4,8 +4,11 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.ObjectUtils;
@@ -50,6 +53,25 @@ public final class StarvedTime {
                 .filter(interval -> interval.ended() > act.get().at() && interval.ended() > interval.began())
                 .forEach(interval -> byBeginning.merge(interval.began(), interval, Interval::longer));
         return new StarvedTime(byBeginning.values());
+    }
+
+    /** The time in which a Ready pod of the stack waited for the host. */
+    public static StarvedTime ofReadyPods(History history) {
+        var ready = new HashMap<String, Boolean>();
+        var intervals = new ArrayList<Interval>();
+        for (var entry : history.entries()) {
+            if (entry instanceof Entry.PodSeen pod) {
+                ready.put(pod.uid(), pod.ready() && !pod.gone());
+            } else if (entry instanceof RunEvent.CpuWaited waited
+                    && waited.host().isPresent()) {
+                waited.pods().entrySet().stream()
+                        .filter(pod -> ready.getOrDefault(pod.getKey(), false))
+                        .map(Map.Entry::getValue)
+                        .max(Duration::compareTo)
+                        .ifPresent(longest -> intervals.add(new Interval(waited.began(), waited.at(), longest)));
+            }
+        }
+        return new StarvedTime(intervals);
     }
 
     /** Whether the history has measured waiting, as opposed to utilisation. */

@@ -77,6 +77,12 @@ record ErrorRateAtMost(double share) implements Promise {
         return Collections.max(List.of(AFTERWARDS, client.spacing().multipliedBy(needed())));
     }
 
+    /** A longer interval would lengthen the period, and dilute the errors. If no error is allowed, every request counts. */
+    @Override
+    public Optional<Duration> longestInterval() {
+        return Optional.of(share == 0 ? Duration.ZERO : AFTERWARDS.dividedBy(needed()));
+    }
+
     @Override
     public Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
         return RequestRate.tooLowFor(needed(), timeout, client);

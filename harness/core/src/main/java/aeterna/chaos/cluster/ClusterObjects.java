@@ -16,6 +16,9 @@ public interface ClusterObjects {
     /** Creates an object, or replaces its current version. */
     void put(ObjectNode object);
 
+    /** Sets those fields of an object's status. */
+    void patchStatus(ObjectId id, ObjectNode fields);
+
     /** Deletes an object and its dependents, without waiting. A missing object is ignored. */
     void delete(ObjectId id);
 }

@@ -14,6 +14,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -80,7 +81,11 @@ public final class RollOut extends TargetedFault implements OneShotFault {
 
     /** Looks for the old pods' UIDs and processes. */
     private static Observation sight(Testbed testbed, List<PodStatus> victims) {
-        var now = testbed.cluster().pods().stream().collect(Collectors.toMap(PodStatus::uid, Function.identity()));
+        var now = victims.stream()
+                .map(PodStatus::namespace)
+                .distinct()
+                .flatMap(namespace -> testbed.cluster().recentPods(namespace, Map.of()).stream())
+                .collect(Collectors.toMap(PodStatus::uid, Function.identity()));
         var gone = victims.stream()
                 .filter(pod -> !now.containsKey(pod.uid()) || now.get(pod.uid()).terminating())
                 .filter(pod -> testbed.podProcesses().count(pod.node(), pod.uid()) == 0)

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param scenarios by name
  * @param substitutes the parts written for this project that ran in place of the originals; no list if unknown
  * @param host the speed of the first run's host, which all later hosts were like; empty if unknown, and for an existing cluster
- * @param shipped whether it is part of this project. Maintainers set this in the committed file; a recorded baseline is the user's
+ * @param shipped whether it came with an earlier release of this project, and was not recorded by the user
  * @param faultRevision the {@linkplain ExperimentConditions#faultRevision revision of the faults} in its runs
  * @param ratePercent the request rates of its runs, relative to the declared ones
  * @param capabilities what the release in any of its runs supported
@@ -98,10 +98,19 @@ public record Baseline(
      * @param trials how many of the judged trials were HELD; an excused miss is a miss
      * @param missesKnown false if it has BROKEN trials of format 1 or 2, which did not record the promises that broke
      * @param promises by id
+     * @param fittedPercent the share to which the harness lowered the request rates of its trials
      */
     public record ScenarioBaseline(
-            Verdict verdict, KeptRate trials, boolean missesKnown, SortedMap<String, PromiseRecord> promises) {
+            Verdict verdict,
+            KeptRate trials,
+            boolean missesKnown,
+            SortedMap<String, PromiseRecord> promises,
+            Integer fittedPercent) {
         public ScenarioBaseline {
+            fittedPercent = Objects.requireNonNullElse(fittedPercent, ExperimentConditions.FULL_RATE);
+            if (fittedPercent < 1 || fittedPercent > ExperimentConditions.FULL_RATE) {
+                throw new IllegalArgumentException("fitted_percent must be from 1 to 100, not " + fittedPercent);
+            }
             Objects.requireNonNull(verdict, "a scenario has no verdict");
             Objects.requireNonNull(trials, "a scenario has no trials");
             promises.values().forEach(Objects::requireNonNull);
@@ -114,7 +123,8 @@ public record Baseline(
                     verdict,
                     BaselineFile.trials(verdict, measuredMs),
                     verdict != Verdict.BROKEN,
-                    BaselineFile.promises(verdict, measuredMs));
+                    BaselineFile.promises(verdict, measuredMs),
+                    ExperimentConditions.FULL_RATE);
         }
 
         static ScenarioBaseline of(Series series) {
@@ -126,7 +136,13 @@ public record Baseline(
                     verdicts.stream().reduce(Verdict.VOID, ScenarioBaseline::worst),
                     new KeptRate(Collections.frequency(verdicts, Verdict.HELD), verdicts.size()),
                     true,
-                    PromiseRecord.of(judged));
+                    PromiseRecord.of(judged),
+                    judged.stream().mapToInt(History::fittedPercent).min().orElse(ExperimentConditions.FULL_RATE));
+        }
+
+        /** Whether both have trials, at different request rates. */
+        boolean hasOtherLoad(ScenarioBaseline other) {
+            return trials.of() > 0 && other.trials.of() > 0 && !fittedPercent.equals(other.fittedPercent);
         }
 
         private static boolean judged(History history) {
@@ -141,7 +157,11 @@ public record Baseline(
             var both = new TreeMap<>(promises);
             later.promises.forEach((id, promise) -> both.merge(id, promise, PromiseRecord::and));
             return new ScenarioBaseline(
-                    worst(verdict, later.verdict), trials.and(later.trials), missesKnown && later.missesKnown, both);
+                    worst(verdict, later.verdict),
+                    trials.and(later.trials),
+                    missesKnown && later.missesKnown,
+                    both,
+                    Math.min(fittedPercent, later.fittedPercent));
         }
 
         /** Every trial's times, by the promise's latest text. */
@@ -263,7 +283,15 @@ public record Baseline(
             }
         }
         var both = new TreeMap<>(scenarios);
-        other.scenarios.forEach((name, scenario) -> both.merge(name, scenario, ScenarioBaseline::and));
+        other.scenarios.forEach((name, scenario) -> both.merge(name, scenario, (before, now) -> {
+            if (before.hasOtherLoad(now)) {
+                throw new Problem(
+                        name + " ran at " + now.fittedPercent() + "% of its request rates, and at "
+                                + before.fittedPercent() + "% in the baseline",
+                        "Add a run with --gate, which uses the baseline's rates, or omit --add to replace the baseline.");
+            }
+            return before.and(now);
+        }));
         return with(other, Stream.concat(runs.stream(), other.runs.stream()).toList(), both, host);
     }
 
@@ -308,8 +336,7 @@ public record Baseline(
     }
 
     /**
-     * Throws a {@link Problem} unless a run in that setting can be compared with this baseline. Unknown conditions match any, but the
-     * shipped baseline needs both hosts.
+     * Throws a {@link Problem} unless a run in that setting can be compared with this baseline. Unknown conditions match any.
      */
     public void requireComparable(Setting setting) {
         requireComparable(empty(setting));
@@ -325,13 +352,6 @@ public record Baseline(
         }
     }
 
-    /** Whether a run in that setting has the same experiments, although its images or timers may differ. */
-    boolean sameStack(Setting setting) {
-        return provider.equals(setting.provider())
-                && TopologyNames.match(topology, setting.topology())
-                && profile.equals(setting.profile());
-    }
-
     private void requireComparable(Baseline other) {
         requireSame("provider", provider, other.provider, "Compare it with ");
         if (!TopologyNames.match(topology, other.topology)) {
@@ -339,16 +359,12 @@ public record Baseline(
         }
         requireSame("profile", profile, other.profile, "Compare it with ");
         requireSameConditions(other);
-        if (host.isPresent() && other.host.isPresent()) {
-            if (!host.get().isLike(other.host.get())) {
-                throw difference(
-                        "host",
-                        host.get().toString(),
-                        other.host.get().toString(),
-                        "Run on a like host under the same load (see ./chaos doctor --speed), or compare it with ");
-            }
-        } else if (shipped) {
-            throw incomparable(unknownHost(), "Compare it with ");
+        if (host.isPresent() && other.host.isPresent() && !host.get().isLike(other.host.get())) {
+            throw difference(
+                    "host",
+                    host.get().toString(),
+                    other.host.get().toString(),
+                    "Run on a like host under the same load (see ./chaos doctor --speed), or compare it with ");
         }
     }
 
@@ -362,11 +378,6 @@ public record Baseline(
 
     private String unknownHost() {
         return (host.isEmpty() ? "the baseline" : "this run") + " does not record its host's speed";
-    }
-
-    /** False for the shipped baseline and a custom stack. Such a run is treated as if there were no baseline. */
-    public boolean concerns(Setting setting) {
-        return !shipped || setting.conditions().stackFile().isEmpty();
     }
 
     private void requireSameConditions(Baseline other) {
@@ -431,8 +442,7 @@ public record Baseline(
 
     private Problem incomparable(String reason, String fix) {
         return new Problem(reason, fix + OWN_BASELINE)
-                .after("cannot compare this run with the " + (shipped ? "shipped " : "") + "baseline (" + names()
-                        + ")");
+                .after("cannot compare this run with the baseline (" + names() + ")");
     }
 
     /** Such as {@code runs a, b}. */
@@ -446,7 +456,19 @@ public record Baseline(
      * @throws Problem when the file is no baseline
      */
     public static Optional<Baseline> read(Path file) {
-        return Files.notExists(file) ? Optional.empty() : Optional.of(BaselineFile.read(file));
+        return Files.notExists(file)
+                ? Optional.empty()
+                : Optional.of(BaselineFile.read(file.toString(), () -> Files.readAllBytes(file)));
+    }
+
+    /** The baseline in the contents of the file with that name. */
+    public static Baseline parse(String name, byte[] contents) {
+        return BaselineFile.read(name, () -> contents);
+    }
+
+    /** As {@link #read}, but empty for the file that earlier releases shipped, because its times come from another machine. */
+    public static Optional<Baseline> readOwn(Path file) {
+        return read(file).filter(baseline -> !baseline.shipped);
     }
 
     public String json() {

@@ -7,14 +7,13 @@ import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.function.FailableSupplier;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationFeature;
@@ -60,9 +59,9 @@ final class BaselineFile {
         }
     }
 
-    static Baseline read(Path file) {
+    static Baseline read(String file, FailableSupplier<byte[], IOException> contents) {
         try {
-            if (!(MAPPER.readTree(Files.readAllBytes(file)) instanceof ObjectNode tree)) {
+            if (!(MAPPER.readTree(contents.get()) instanceof ObjectNode tree)) {
                 throw new IOException("it is not a JSON object");
             }
             var format = tree.remove(FORMAT_KEY);

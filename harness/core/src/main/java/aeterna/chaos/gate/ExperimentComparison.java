@@ -38,11 +38,10 @@ final class ExperimentComparison {
         this.tolerance = tolerance;
         this.paired = paired;
         checkPromises();
-        // A starved trial measured the testbed. It stays out of every rate and time, and no later trial makes up for
-        // it.
+        // A starved attempt measured the host, so it stays out of every rate and time.
         measured =
                 series.counted().stream().filter(history -> !starved(history)).toList();
-        exhausted = measured.size() < series.counted().size();
+        exhausted = series.deciding().stream().anyMatch(ExperimentComparison::starved);
         if (exhausted && unproven.isEmpty()) {
             unproven.add(line("a limit was missed while the testbed was short of CPUs"));
         }
@@ -63,7 +62,7 @@ final class ExperimentComparison {
 
     private static boolean starved(History history) {
         return history.judged().reason() == Reason.CPU_STARVED
-                || history.all(Finding.class).anyMatch(finding -> finding.reason() == Reason.CPU_STARVED);
+                || history.all(Finding.class).anyMatch(Finding::starved);
     }
 
     private void comparePairs(List<History> reference) {
@@ -102,6 +101,12 @@ final class ExperimentComparison {
     private void compare(List<History> trials, Optional<ScenarioBaseline> before) {
         exhausted |= !tolerance.needsProof() && trials.size() >= Slowdown.MAX_TRIALS;
         var now = ScenarioBaseline.of(new Series(trials));
+        if (before.filter(now::hasOtherLoad).isPresent()) {
+            unproven.add(line("it ran at " + now.fittedPercent() + "% of its request rates, and " + other() + " at "
+                    + before.orElseThrow().fittedPercent()
+                    + "%. ./chaos run --gate without --rate uses the same rates"));
+            return;
+        }
         if (worse.isEmpty()) {
             before.ifPresent(was -> compareRates(was, now));
         }

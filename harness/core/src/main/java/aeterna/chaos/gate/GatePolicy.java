@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The rules of the gate. They depend only on the trials, so {@code run --gate} and a later {@code chaos gate} agree.
  *
  * @param baseline empty to check only the promises
- * @param requested whether the user asked for a comparison. Otherwise, the shipped baseline is skipped if it does not match the run
+ * @param requested whether the user asked for a comparison. The baseline must then have each selected experiment
  * @param reference the version that takes the place of a baseline
  */
 public record GatePolicy(
@@ -53,27 +53,20 @@ public record GatePolicy(
     /**
      * Why only the promises of a run in that setting are checked; empty if the baseline applies.
      *
-     * @throws Problem if a baseline that the user recorded or requested does not match
+     * @throws Problem if the baseline does not match
      */
     public Optional<String> promisesOnly(Setting setting) {
         if (reference.isPresent()) {
             return Optional.empty();
         }
-        var known = baseline.filter(any -> any.concerns(setting));
-        if (known.isEmpty()) {
-            if (requested) {
-                throw new Problem(
-                        "there is no baseline for the stack " + setting.profile(),
-                        "Record one with ./chaos baseline after a run with --trials 5. " + ALTERNATIVES);
-            }
+        if (baseline.isEmpty()) {
             return Optional.of("no baseline is in use. " + HOW_TO_COMPARE);
         }
-        var mismatch = known.get().mismatch(setting);
-        // Skipping the user's baseline would switch the comparison off unnoticed.
-        if (mismatch.isPresent() && (requested || !known.get().shipped())) {
-            throw new Problem(mismatch.get().getMessage(), mismatch.get().remedy() + " " + ALTERNATIVES);
-        }
-        return mismatch.map(problem -> problem.getMessage() + ". " + HOW_TO_COMPARE);
+        // Skipping the baseline would switch the comparison off unnoticed.
+        baseline.get().mismatch(setting).ifPresent(mismatch -> {
+            throw new Problem(mismatch.getMessage(), mismatch.remedy() + " " + ALTERNATIVES);
+        });
+        return Optional.empty();
     }
 
     /** Whether an experiment has had enough trials. Without a baseline, one is enough. */
@@ -98,27 +91,24 @@ public record GatePolicy(
      * Applies the gate to a run. Any experiment can fail it, but only required ones can be unproven.
      *
      * @param histories at least one
-     * @throws Problem if a baseline that the user recorded or requested does not match
+     * @throws Problem if the baseline does not match
      */
     public GateResult compare(List<History> histories, GateScope scope) {
         var setting = histories.get(0).began().setting();
         var leftOut = leftOut(histories);
-        var used = baseline.filter(any -> leftOut.isEmpty());
+
         var all = Series.of(histories);
         var names = all.stream().map(Series::scenario).toList();
         var required = scope.required(
-                names,
-                baseline.filter(known -> known.concerns(setting) && known.sameStack(setting))
-                        .map(known -> known.scenarios().keySet())
-                        .orElse(Set.of()));
+                names, baseline.map(known -> known.scenarios().keySet()).orElse(Set.of()));
 
         var worse = new ArrayList<>(lostCapabilities(histories));
-        var unproven = new ArrayList<>(newAssumptions(histories, used));
+        var unproven = new ArrayList<>(newAssumptions(histories));
         var notCompared = new ArrayList<>(leftOut.stream().toList());
         var times = new ArrayList<GateResult.GatedTime>();
         for (var series : all) {
             var name = series.scenario();
-            var comparison = comparison(series, used);
+            var comparison = comparison(series);
             worse.addAll(comparison.worse);
             (required.contains(name) ? unproven : notCompared).addAll(comparison.unproven);
             notCompared.addAll(comparison.notCompared);
@@ -127,11 +117,11 @@ public record GatePolicy(
                     && scope.narrowed()
                     && required.contains(name)
                     && series.verdict() != Verdict.VOID
-                    && !used.orElseThrow().scenarios().containsKey(name)) {
+                    && !baseline.orElseThrow().scenarios().containsKey(name)) {
                 unproven.add(name + " is not in the baseline");
             }
         }
-        used.ifPresent(known -> notCompared.addAll(caveats(known, setting, names)));
+        baseline.ifPresent(known -> notCompared.addAll(caveats(known, setting, names)));
 
         var missing = required.stream().filter(name -> !names.contains(name)).toList();
         if (!missing.isEmpty()) {
@@ -146,7 +136,7 @@ public record GatePolicy(
             unproven.add("no required experiment was applicable, so nothing is proven");
         }
         return new GateResult(
-                used.map(Baseline::runs).orElse(List.of()),
+                baseline.map(Baseline::runs).orElse(List.of()),
                 worse,
                 unproven,
                 notCompared,
@@ -168,12 +158,12 @@ public record GatePolicy(
     }
 
     /** The testbed also supplies a misspelled class or label, with which production could not schedule the release. */
-    private List<String> newAssumptions(List<History> histories, Optional<Baseline> used) {
+    private List<String> newAssumptions(List<History> histories) {
         var before = reference
                 .map(ReferenceTrials::histories)
                 .filter(trials -> !trials.isEmpty())
                 .map(trials -> assumed(trials).toList())
-                .or(() -> used.filter(known -> !known.shipped()).map(Baseline::assumed));
+                .or(() -> baseline.map(Baseline::assumed));
         return before.stream()
                 .flatMap(known -> assumed(histories).filter(name -> !known.contains(name)))
                 .map(name -> "the testbed supplied '" + name + "', which the "
@@ -219,14 +209,9 @@ public record GatePolicy(
     }
 
     private ExperimentComparison comparison(Series series) {
-        return comparison(
-                series, baseline.filter(any -> leftOut(series.histories()).isEmpty()));
-    }
-
-    private ExperimentComparison comparison(Series series, Optional<Baseline> used) {
         return reference.isPresent()
                 ? ExperimentComparison.withReference(series, reference.get().of(series), tolerance)
                 : ExperimentComparison.withBaseline(
-                        series, used.map(known -> known.scenarios().get(series.scenario())), tolerance);
+                        series, baseline.map(known -> known.scenarios().get(series.scenario())), tolerance);
     }
 }

@@ -5,8 +5,11 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The rounds of one experiment in which both versions gave evidence.
@@ -17,10 +20,9 @@ import java.util.Optional;
 record TrialPairs(List<History> release, List<History> reference, List<String> lacking) {
     static TrialPairs of(List<History> ofRelease, List<History> ofReference) {
         var pairs = new TrialPairs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (var trial : ofRelease) {
-            var other = ofReference.stream()
-                    .filter(one -> number(one) == number(trial))
-                    .findFirst();
+        var references = lastAttempts(ofReference);
+        for (var trial : lastAttempts(ofRelease).values()) {
+            var other = Optional.ofNullable(references.get(number(trial)));
             (other.isEmpty() ? Optional.of("the reference was not measured") : obstacle(trial, other.get()))
                     .ifPresentOrElse(pairs.lacking::add, () -> {
                         pairs.release.add(trial);
@@ -28,6 +30,13 @@ record TrialPairs(List<History> release, List<History> reference, List<String> l
                     });
         }
         return pairs;
+    }
+
+    /** A trial has several attempts after an excused miss. The one that ended it stands for it, so that none is paired twice. */
+    private static Map<Integer, History> lastAttempts(List<History> attempts) {
+        return attempts.stream()
+                .collect(Collectors.toMap(
+                        TrialPairs::number, attempt -> attempt, (earlier, later) -> later, LinkedHashMap::new));
     }
 
     private static Optional<String> obstacle(History release, History reference) {

@@ -93,7 +93,7 @@ record RunProperties(Properties properties) {
                         budget,
                         reference,
                         GateRequest.switchedOn(properties, "chaos.tryFix"),
-                        TrialRequest.ratePercent(text("rate", ""))),
+                        TrialRequest.rate(text("rate", ""))),
                 ReportRequest.of(
                                 ReportRequest.reports(home, properties),
                                 text("resume", text("into", "")),

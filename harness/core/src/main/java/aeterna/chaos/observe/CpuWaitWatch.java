@@ -24,7 +24,9 @@ public record CpuWaitWatch(Testbed testbed, Clock clock) implements Observer {
                 if (saturated) {
                     recorder.record(new Entry.Saturated(waited.began(), waited.at()));
                 }
-                if (!waited.pods().isEmpty() || !waited.daemons().isEmpty()) {
+                if (waited.host().isPresent()
+                        || !waited.pods().isEmpty()
+                        || !waited.daemons().isEmpty()) {
                     recorder.record(waited);
                 }
                 if (!stolen.isZero()) {

@@ -41,7 +41,7 @@ public record BaselineChange(
         var name = trials.series().scenario();
         var before = baseline.experiments().getOrDefault(name, Map.of());
         var now = new TreeMap<String, List<Finding>>();
-        for (var history : trials.series().counted()) {
+        for (var history : trials.series().deciding()) {
             // Promises that differ only in their limits share an id, and count as one trial.
             trials.judged(history)
                     .collect(Collectors.toMap(Finding::id, one -> one, (one, other) -> one.missed() ? one : other))

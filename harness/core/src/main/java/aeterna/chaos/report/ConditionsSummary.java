@@ -30,7 +30,8 @@ public record ConditionsSummary(
         List<String> notes,
         HostSpeedSummary host,
         TestedRelease release,
-        int ratePercent) {
+        int ratePercent,
+        int fittedPercent) {
     /** The speed of the testbed's machine. */
     public record HostSpeedSummary(int cpus, Double freeCpus, long benchmarkMs) {
         static HostSpeedSummary of(HostSpeed speed) {
@@ -57,6 +58,7 @@ public record ConditionsSummary(
                 VerdictConditions.notes(history),
                 conditions.host().map(HostSpeedSummary::of).orElse(null),
                 conditions.release().product().isEmpty() ? null : conditions.release(),
-                conditions.ratePercent());
+                conditions.ratePercent(),
+                conditions.fittedPercent());
     }
 }

@@ -22,7 +22,7 @@ record RequirementTrials(StackRequirement requirement, Series series) {
         if (series.counted().stream().flatMap(this::broken).findAny().isPresent()) {
             return Verdict.BROKEN;
         }
-        var proven = series.counted().stream()
+        var proven = series.deciding().stream()
                 .allMatch(history -> history.judged().verdict() != Verdict.VOID
                         && findings(history).allMatch(finding -> finding.verdict() == Verdict.HELD));
         return proven ? Verdict.HELD : Verdict.VOID;

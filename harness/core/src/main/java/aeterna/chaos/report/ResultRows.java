@@ -10,10 +10,13 @@ import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.Series;
+import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.report.ExperimentResult.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The labelled rows of a result. Every output renders them in this order, so a new row needs no change to any output.
@@ -37,6 +40,9 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                 .ifPresent(notice -> rows.add(Row.literal("Answers", notice.text())));
         if (verdict == Verdict.BROKEN) {
             rows.addAll(explained(explanation));
+        }
+        if (verdict != Verdict.HELD) {
+            HostNotes.measurements(history).ifPresent(text -> rows.add(Row.prose("Host", text)));
         }
         fixTried.ifPresent(rows::addAll);
         expectation().ifPresent(rows::add);
@@ -110,7 +116,11 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
     }
 
     private void trials(List<Row> rows) {
-        if (series.counted().size() > 1) {
+        var numbers = series.counted().stream()
+                .map(attempt -> attempt.began().setting().trial().number())
+                .distinct()
+                .toList();
+        if (numbers.size() > 1) {
             var lines = new ArrayList<>(List.of(series.evidence().count()));
             series.measured()
                     .forEach((promise, times) -> Spread.of(times)
@@ -126,6 +136,32 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                         "Retried",
                         "Attempt " + attempt.began().setting().trial().attempt() + " was VOID: "
                                 + attempt.judged().because())));
+        numbers.stream()
+                .map(series::attemptsAt)
+                .filter(trial -> trial.attempts().size() > 1)
+                .forEach(trial -> rows.add(Row.prose(
+                        "Retried",
+                        trial.attempts().stream()
+                                .map(attempt -> outcome(attempt, trial))
+                                .collect(Collectors.joining("\n")))));
+    }
+
+    /** Such as {@code Attempt 1: VOID (cpu-starved), recovery 34 s of 30 s.} */
+    private static String outcome(History attempt, TrialAttempts among) {
+        var trial = attempt.began().setting().trial();
+        var judged = attempt.judged();
+        var measures = Measure.of(attempt);
+        return (trial.of() == 1 ? "Attempt " : "Trial " + trial.number() + ", attempt ") + trial.attempt() + ": "
+                + judged.verdict()
+                + (judged.verdict() == Verdict.VOID ? " (" + judged.reason().code() + ")" : "")
+                + Stream.concat(measures.stream().filter(Measure::missed), measures.stream())
+                        .findFirst()
+                        .map(measure -> ", " + measure.text())
+                        .orElse("")
+                + among.sparedBy(attempt)
+                        .map(component -> ". It does not count, because the fault spared the leader of " + component)
+                        .orElse("")
+                + ".";
     }
 
     /** Empty where the reason's own text says what to do, or nothing general helps. */
@@ -147,11 +183,11 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
     }
 
     private static String lessLoad(ExperimentConditions conditions) {
-        var half = conditions.ratePercent() / 2;
+        var half = conditions.ratePercent() * conditions.fittedPercent() / ExperimentConditions.FULL_RATE / 2;
         if (!conditions.stackFile().isEmpty()) {
             return "Raise 'every' for the clients in the stack file, or add CPUs.";
         }
-        return half < 10
+        return half < 10 || conditions.fittedPercent() <= ExperimentConditions.LOWEST_FITTED_RATE
                 ? "Use a host with more free CPUs."
                 : "Lower the request rates with --rate " + half
                         + "% (Maven: -Dchaos.rate), or use a host with more free CPUs.";

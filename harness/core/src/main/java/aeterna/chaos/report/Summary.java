@@ -157,6 +157,7 @@ public record Summary(
      * One attempt at one trial.
      *
      * @param repeated true for a VOID that was repeated and does not count
+     * @param outweighed true for an excused miss whose trial was decided by further attempts
      * @param measuredMs by promise, of those that have a number
      */
     public record Tried(
@@ -165,6 +166,7 @@ public record Summary(
             long seed,
             String verdict,
             boolean repeated,
+            boolean outweighed,
             String because,
             Map<String, Long> measuredMs,
             String reason,
@@ -328,6 +330,7 @@ public record Summary(
                 setting.seed(),
                 judged.verdict().toString(),
                 series.repeated(history),
+                series.outweighed(history),
                 judged.because(),
                 measured(history),
                 judged.reason().code(),

@@ -36,6 +36,7 @@ public final class VerdictConditions {
                                 .filter(notice -> notice.kind() == LedgerEvent.Notice.SESSION_ENDED)
                                 .map(notice -> "client " + notice.endpoint() + " " + notice.text()),
                         sparedMounts(history).stream(),
+                        HostNotes.notes(history),
                         timers(history).stream(),
                         caveats(history).stream())
                 .flatMap(notes -> notes)

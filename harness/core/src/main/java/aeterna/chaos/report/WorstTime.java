@@ -19,7 +19,7 @@ public record WorstTime(
         String experiment, String promise, String verdict, Long measuredMs, long limitMs, List<String> notes) {
     static Optional<WorstTime> of(List<RequirementTrials> experiments) {
         return experiments.stream()
-                .flatMap(trials -> trials.series().counted().stream()
+                .flatMap(trials -> trials.series().deciding().stream()
                         .flatMap(history ->
                                 trials.judged(history).filter(trials::showsTime).map(finding -> of(history, finding))))
                 .max(Comparator.comparing((WorstTime time) -> time.has(Verdict.BROKEN))

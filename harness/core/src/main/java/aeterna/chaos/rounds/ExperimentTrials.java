@@ -1,6 +1,7 @@
 package aeterna.chaos.rounds;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.Series;
 import aeterna.chaos.run.Repetition;
@@ -89,12 +90,13 @@ final class ExperimentTrials {
                         && spent.compareTo(rules.trialBudget().orElseThrow()) < 0);
     }
 
-    /** No trial replaces an unexpected result that depends on the outcome, such as a miss that CPU starvation excuses. */
+    /** No trial replaces an unexpected result that depends on the outcome, such as an excused miss whose attempts are used up. */
     private boolean cannotPass() {
         return Series.of(ofRelease()).stream()
-                .anyMatch(series -> series.counted().stream()
-                        .anyMatch(attempt ->
-                                !attempt.repeatable() && !series.expected().metBy(attempt)));
+                .anyMatch(series -> series.deciding().stream()
+                        .anyMatch(attempt -> !attempt.repeatable()
+                                && !series.expected().metBy(attempt)
+                                && !(rules.repeatVoid() && series.awaitsAttempts(attempt))));
     }
 
     private int begun() {
@@ -106,9 +108,15 @@ final class ExperimentTrials {
     }
 
     void record(int round, StackVersion version, List<History> results, Duration took) {
-        lastRound.put(version, round);
         attempts.get(version).addAll(results);
         spent = spent.plus(took);
+        if (lastRound.get(StackVersion.REFERENCE) < round
+                && results.stream()
+                        .anyMatch(attempt -> attempt.metShortageWith(RunEvent.ShortageResponse.AWAIT_REFERENCE))) {
+            // The trial stays due.
+            return;
+        }
+        lastRound.put(version, round);
         if (results.isEmpty()) {
             stuck = true;
             return;

@@ -39,6 +39,8 @@ public final class Rounds {
                 // of its pair.
                 runOn(version, round, round > 1 && version != versions.get(versions.size() - 1));
             }
+            // The trials that waited for the reference to choose their load.
+            runOn(StackVersion.RELEASE, round, false);
         }
         experiments.forEach(this::report);
     }

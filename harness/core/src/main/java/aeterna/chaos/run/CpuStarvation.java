@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.StarvedTime;
+import aeterna.chaos.check.OverloadedHistory;
 import aeterna.chaos.check.UnstarvedHistory;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -46,8 +47,15 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
      */
     Finding weigh(Promise promise, Finding finding, Function<History, Finding> checker) {
         var weighed = weigh(promise, finding);
-        return weighed.verdict() == Verdict.BROKEN && keptWithoutStarvation(checker, this::ended)
-                ? excused(finding, "it was missed only while nodes waited for the host's CPUs")
+        if (weighed.verdict() != Verdict.BROKEN) {
+            return weighed;
+        }
+        if (keptWithoutStarvation(checker, this::ended)) {
+            return excused(finding, "it was missed only while nodes waited for the host's CPUs");
+        }
+        return finding.reason() != Reason.ENDED_BY_HEALING && keptWithoutOverload(checker)
+                ? finding.voidedByOverload(
+                        "requests timed out while Ready pods waited for the CPUs of an overloaded host")
                 : weighed;
     }
 
@@ -104,7 +112,18 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         if (starvedTime.isEmpty() || largestShare() < 1) {
             return false;
         }
-        var finding = checker.apply(new UnstarvedHistory(history, starvedTime).estimate(ended));
+        return kept(checker.apply(new UnstarvedHistory(history, starvedTime).estimate(ended)));
+    }
+
+    private boolean keptWithoutOverload(Function<History, Finding> checker) {
+        return largestShare() >= 1
+                && OverloadedHistory.estimate(history)
+                        .map(checker)
+                        .filter(CpuStarvation::kept)
+                        .isPresent();
+    }
+
+    private static boolean kept(Finding finding) {
         return finding.verdict() != Verdict.BROKEN && finding.reason() != Reason.HARNESS_ERROR;
     }
 
@@ -119,7 +138,7 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
                                 .certain()
                                 .compareTo(finding.limit().orElseThrow())
                         <= 0;
-        return inTime || keptWithoutStarvation(checker, outage -> true);
+        return inTime || keptWithoutStarvation(checker, outage -> true) || keptWithoutOverload(checker);
     }
 
     /**

@@ -16,9 +16,11 @@ import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.workload.RateCut;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -127,6 +129,31 @@ public final class Experiment {
         return percent == ExperimentConditions.FULL_RATE
                 ? this
                 : under(scaled(workloads, percent)).surge(scaled(surge, percent));
+    }
+
+    /** This experiment at that load. */
+    Experiment lowered(LoadLevel load) {
+        return load.percent() == ExperimentConditions.FULL_RATE
+                ? this
+                : under(workload().lowered(cut(load.percent(), load)));
+    }
+
+    /** False if the user set all rates, or the promises need them. A surge is the experiment's subject. */
+    boolean canLower(LoadLevel load) {
+        return surge.isEmpty()
+                && !safetyOnly()
+                && !workload()
+                        .lowered(cut(ExperimentConditions.LOWEST_FITTED_RATE, load))
+                        .equals(workload());
+    }
+
+    private RateCut cut(int percent, LoadLevel load) {
+        return new RateCut(
+                percent,
+                promises.stream()
+                        .flatMap(promise -> promise.longestInterval().stream())
+                        .min(Comparator.naturalOrder()),
+                load.declaredRates());
     }
 
     private static Workload[] scaled(List<Workload> clients, int percent) {

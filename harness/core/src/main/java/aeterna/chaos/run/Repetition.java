@@ -1,19 +1,23 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent.ShortageResponse;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.Series;
+import aeterna.chaos.model.results.TrialAttempts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * How often an experiment runs.
  *
  * @param trials the trials that always run, in order
- * @param repeatVoid whether a {@linkplain History#repeatable() repeatable} VOID is repeated; no other result ever is
+ * @param repeatVoid whether a {@linkplain History#repeatable() repeatable} VOID is repeated, and an
+ *     {@linkplain TrialAttempts excused miss} gets further attempts
  * @param earlier the attempts of an interrupted run that is being resumed
  * @param until when to stop adding further trials; empty to add none
  */
@@ -41,15 +45,15 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
         return toComplete(List.of(), trials, repeatVoid);
     }
 
-    /** Resumes a series: runs the trials that are missing or that ended in a repeatable VOID. */
+    /** Resumes a series: runs the trials that are missing, ended in a repeatable VOID, or need further attempts. */
     public static Repetition toComplete(List<History> earlier, int trials, boolean repeatVoid) {
-        return new Repetition(missing(earlier, trials, trials), repeatVoid, earlier, Optional.empty());
+        return new Repetition(missing(earlier, trials, trials, repeatVoid), repeatVoid, earlier, Optional.empty());
     }
 
     /** Completes the earlier trials or starts the first, then adds trials until the rule stops it. */
     public static Repetition sequential(List<History> earlier, StoppingRule rule, boolean repeatVoid) {
         return new Repetition(
-                missing(earlier, Math.max(1, lastNumber(earlier)), Trial.OPEN_ENDED),
+                missing(earlier, Math.max(1, lastNumber(earlier)), Trial.OPEN_ENDED, repeatVoid),
                 repeatVoid,
                 earlier,
                 Optional.of(rule));
@@ -57,7 +61,7 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
 
     /** One trial of a series; empty if it has a result that no attempt may replace. */
     public static Optional<Repetition> single(List<History> earlier, int number, int of, boolean repeatVoid) {
-        return missing(earlier, number, of).stream()
+        return missing(earlier, number, of, repeatVoid).stream()
                 .filter(trial -> trial.number() == number)
                 .findFirst()
                 .map(trial -> new Repetition(List.of(trial), repeatVoid, earlier, Optional.empty()));
@@ -68,11 +72,12 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
         return next(0, List.of(), Duration.ZERO).isEmpty();
     }
 
-    private static List<Trial> missing(List<History> earlier, int upTo, int of) {
+    private static List<Trial> missing(List<History> earlier, int upTo, int of, boolean repeatVoid) {
         var counted = earlier.isEmpty() ? earlier : new Series(earlier).counted();
         var missing = new ArrayList<Trial>();
         for (var number = 1; number <= upTo; number++) {
-            if (attempts(counted, number).stream().allMatch(Repetition::replaceable)) {
+            if (attempts(counted, number).stream().allMatch(Repetition::replaceable)
+                    || (repeatVoid && new Series(earlier).attemptsAt(number).open())) {
                 missing.add(new Trial(number, of, attempts(earlier, number).size() + 1));
             }
         }
@@ -125,9 +130,22 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
         return !done.isEmpty() && done.get(done.size() - 1).repeatable();
     }
 
-    /** Whether that attempt is repeated, after that many repeats of its trial in this process. */
-    boolean repeats(History attempt, int repeats) {
+    /** Whether another attempt follows those that this process has made at one trial. */
+    public boolean repeats(List<History> attempts) {
+        var last = attempts.get(attempts.size() - 1);
+        if (last.metShortageWith(ShortageResponse.LOWER)) {
+            return true;
+        }
+        if (!repeatVoid || last.metShortageWith(ShortageResponse.AWAIT_REFERENCE)) {
+            return false;
+        }
+        if (!replaceable(last)) {
+            return new Series(Stream.concat(earlier.stream(), attempts.stream()).toList()).awaitsAttempts(last);
+        }
         var sequential = until.isPresent() || trials.stream().anyMatch(trial -> trial.of() == Trial.OPEN_ENDED);
-        return repeatVoid && replaceable(attempt) && repeats < (sequential ? SEQUENTIAL_REPEATS : 1);
+        var voids = attempts.stream()
+                .filter(attempt -> replaceable(attempt) && !attempt.metShortageWith(ShortageResponse.LOWER))
+                .count();
+        return voids <= (sequential ? SEQUENTIAL_REPEATS : 1);
     }
 }

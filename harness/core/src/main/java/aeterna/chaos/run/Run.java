@@ -216,7 +216,7 @@ final class Run {
                         .ifPresent(watches::add);
             }
         }
-        clients.start(runContext.previous());
+        clients.start(runContext.previous(), runContext.load());
         if (!experiment.hasExplicitBudget()) {
             steps.extendBudget(experiment.fault().injectionTime(testbed));
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
@@ -427,6 +427,8 @@ final class Run {
         var judgement = Judgement.of(experiment, history);
         ServiceMeter.of(history).ifPresent(levels -> notes.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
         judgement.findings().forEach(notes::record);
+        HitLeaders.of(history, time.nanos()).forEach(notes::record);
+        SpareCpu.duringOutage(history, time.nanos()).ifPresent(notes::record);
         judgement.notTested().ifPresent(what -> notes.record(new RunEvent.NotTested(time.nanos(), what)));
         if (judgement.verdict() == Verdict.HELD) {
             var found = Ledger.found(history);

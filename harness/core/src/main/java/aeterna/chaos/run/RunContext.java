@@ -33,7 +33,8 @@ public record RunContext(
         Path folder,
         PreviousExperiment previous,
         RunLedger ledger,
-        List<Function<History, List<Entry>>> diagnoses) {
+        List<Function<History, List<Entry>>> diagnoses,
+        LoadLevel load) {
     public RunContext {
         unserved = List.copyOf(unserved);
         observers = List.copyOf(observers);
@@ -51,6 +52,23 @@ public record RunContext(
                 folder,
                 new PreviousExperiment(),
                 new RunLedger(),
-                List.of());
+                List.of(),
+                LoadLevel.UNCHANGED);
+    }
+
+    /** This context with the load that applies to an experiment, which its setting then records. */
+    RunContext fitting(Experiment experiment) {
+        var level = experiment.canLower(load) ? load : LoadLevel.UNCHANGED;
+        return new RunContext(
+                setting.fitted(level.percent()),
+                observers,
+                unserved,
+                repair,
+                evidence,
+                folder,
+                previous,
+                ledger,
+                diagnoses,
+                level);
     }
 }

@@ -213,7 +213,9 @@ public final class Runner {
             attempts.add(result);
             recorded.add(result.history());
             listener.attempted(result.history());
-            if (isStopped() || !repetition.repeats(result.history(), trial.attempt() - first.attempt())) {
+            if (isStopped()
+                    || !repetition.repeats(
+                            attempts.stream().map(Result::history).toList())) {
                 return attempts;
             }
         }
@@ -232,8 +234,9 @@ public final class Runner {
     }
 
     private Result runAttempt(Experiment experiment, Trial trial) {
-        var result = execute(
-                new Run(experiment, testbed, time, journal, histories, runContext.apply(trial), progress, stops));
+        var context = runContext.apply(trial).fitting(experiment);
+        var result = execute(new Run(
+                experiment.lowered(context.load()), testbed, time, journal, histories, context, progress, stops));
         // Build tools print a result and its exception, and only the finished history is masked.
         var masked = resultOf(result.history());
         return new Result(

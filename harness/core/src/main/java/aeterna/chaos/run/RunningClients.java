@@ -48,14 +48,14 @@ final class RunningClients {
     }
 
     /** Starts the clients and waits for their warm-up. */
-    void start(PreviousExperiment previous) throws Exception {
+    void start(PreviousExperiment previous, LoadLevel load) throws Exception {
         var started = time.nanos();
         var name = notes.history().began().setting().scenario();
         var checked = ledger.checking(name, experiment.safetyOnly(), experiment.workload());
         time.within(
                 experiment.timeout(),
                 () -> workload = Workload.together(checked, surge).start(time, notes));
-        new WarmUp(experiment, time, notes, guard).await(started, previous);
+        new WarmUp(experiment, load, time, notes, guard).await(started, previous);
         workload.parts().forEach(Workload.Running::endBaseline);
         evaluate();
     }

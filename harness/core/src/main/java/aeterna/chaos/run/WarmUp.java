@@ -7,6 +7,7 @@ import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -18,12 +19,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Waits until clients that have just started can measure a fault. */
-record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuard guard) {
+record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorder notes, RunGuard guard) {
     /** The timeout for the first successful requests. */
     private static final Duration FIRST_RESPONSES = Duration.ofSeconds(90);
 
     /** The timeout for the CPU load to settle: a harness or a stack that has just started keeps the CPUs busy. */
     private static final Duration CALM = Duration.ofSeconds(30);
+
+    /** The timeout for spare CPU. It outlasts the start of the clients, which would otherwise lower their rates. */
+    private static final Duration START_UP = Duration.ofSeconds(20);
 
     /** An overload has ended after this long without a report of it. */
     private static final Duration RESTED = Duration.ofSeconds(2);
@@ -43,6 +47,8 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
             guard.until(baseline.minus(time.since(started)), () -> false);
         }
         requirePreconditions();
+        guard.until(timeout(START_UP), () -> shortage().isEmpty());
+        requireSpareCpu();
         awaitCalm(started, previous);
         // Errors that are there before the fault would be charged to it.
         require(
@@ -52,6 +58,25 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
                         .filter(served -> !served.hasBaseline())
                         .map(this::unserved)
                         .findFirst());
+    }
+
+    private Optional<RunEvent.CpuShortage> shortage() {
+        return SpareCpu.shortage(notes.history(), time.nanos(), load.onShortage());
+    }
+
+    /** Decided before the injection, so that the load cannot depend on the outcome. */
+    private void requireSpareCpu() throws InconclusiveException {
+        var shortage = shortage();
+        shortage.ifPresent(notes::record);
+        Optional<String> stop = shortage.flatMap(found -> switch (found.response()) {
+            case LOWER, AWAIT_REFERENCE -> Optional.of("the load is too high for this host: ");
+            case REFUSE -> Optional.of("this host cannot carry the lowest useful load: ");
+            case PROCEED -> Optional.empty();
+        });
+        if (stop.isPresent()) {
+            throw new InconclusiveException(
+                    Reason.OVERLOADED, stop.get() + shortage.orElseThrow().statement());
+        }
     }
 
     /** The effect of an unsettled machine is in the measurement error, so the run continues. A wait in vain is not repeated. */
@@ -183,6 +208,7 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
     private void require(Duration limit, String otherwise, Supplier<Optional<String>> obstacle) throws Exception {
         var why = remaining(limit, obstacle);
         if (why.isPresent()) {
+            requireSpareCpu();
             var because = otherwise + ": " + why.get();
             throw overloaded()
                     ? new InconclusiveException(
@@ -203,9 +229,7 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
 
     /** Whether more requests were late than failed in time. */
     private static boolean mostlyLate(Client client, List<Op> ops) {
-        var byLateness = ops.stream()
-                .collect(Collectors.partitioningBy(op -> op.outcome() == Op.Outcome.SHED
-                        || op.ended() - op.scheduled() >= client.latencyLimit().toNanos()));
+        var byLateness = ops.stream().collect(Collectors.partitioningBy(client::timedOut));
         return byLateness.get(true).size()
                 > byLateness.get(false).stream().filter(op -> !op.ok()).count();
     }

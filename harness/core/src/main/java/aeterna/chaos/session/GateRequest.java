@@ -75,7 +75,9 @@ public record GateRequest(Optional<Path> baseline, SlowdownTolerance tolerance, 
                     "Omit one of the options.");
         }
         var file = baseline.orElseGet(() -> defaultBaseline(home));
-        var found = noBaseline ? Optional.<Baseline>empty() : Baseline.read(file);
+        var found = noBaseline
+                ? Optional.<Baseline>empty()
+                : baseline.isPresent() ? Baseline.read(file) : Baseline.readOwn(file);
         if (found.isEmpty() && requiresBaseline()) {
             throw new Problem(
                     "there is no baseline " + file,

@@ -1,6 +1,7 @@
 package aeterna.chaos.session;
 
 import aeterna.chaos.history.HistoryFile;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
@@ -60,6 +61,14 @@ public record ResumedRun(RunDirectory folder, List<History> histories) {
                     request.trials().ratePercent() + "%",
                     "--rate");
         });
+        if (request.trials().rate().isPresent()
+                && parts.histories.stream()
+                        .anyMatch(attempt -> attempt.fittedPercent() != ExperimentConditions.FULL_RATE)) {
+            throw new Problem(
+                    "the run " + folder.name()
+                            + " lowered its request rates to fit the host, so it cannot be resumed with --rate",
+                    "Omit --rate, or omit --resume to start a new run.");
+        }
         return parts;
     }
 

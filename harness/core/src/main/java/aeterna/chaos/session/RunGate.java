@@ -3,7 +3,7 @@ package aeterna.chaos.session;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
-import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.GateResult;
@@ -103,7 +103,10 @@ public record RunGate(GatePolicy policy, Console console) {
     }
 
     private static String nextStep(Report run) {
-        if (run.histories().stream().anyMatch(history -> history.judged().reason() == Reason.CPU_STARVED)) {
+        if (run.series().stream()
+                .anyMatch(series -> series.deciding().stream()
+                        .anyMatch(attempt -> attempt.all(Finding.class).anyMatch(Finding::starved)
+                                && !series.awaitsAttempts(attempt)))) {
             return "more trials cannot make up for CPU starvation. Start a new run on a host with more free CPUs";
         }
         return "to add trials, "

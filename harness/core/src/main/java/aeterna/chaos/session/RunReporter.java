@@ -123,10 +123,8 @@ public final class RunReporter {
             }
             var baseline = policy.isPresent()
                     ? policy.flatMap(GatePolicy::baseline)
-                    : Baseline.read(GateRequest.defaultBaseline(home));
-            return baseline.filter(found -> report.histories().stream()
-                            .allMatch(history -> found.concerns(history.began().setting())))
-                    .map(found -> times(found, report))
+                    : Baseline.readOwn(GateRequest.defaultBaseline(home));
+            return baseline.map(found -> times(found, report))
                     .orElseGet(() -> BaselineTimes.none(
                             policy.isPresent() ? "the gate ran without a baseline" : "there is no baseline"));
         } catch (Problem unusable) {
@@ -141,8 +139,13 @@ public final class RunReporter {
         if (baseline.runs().equals(List.of(run))) {
             return BaselineTimes.none("this run is the baseline");
         }
-        return times(
-                baseline.scenarios(), baseline.names() + (baseline.runs().contains(run) ? ", including this run" : ""));
+        var comparable = new TreeMap<>(baseline.scenarios());
+        report.histories().stream()
+                .filter(history -> history.injectedAt().isPresent())
+                .forEach(history -> comparable.computeIfPresent(
+                        history.began().setting().scenario(),
+                        (name, before) -> before.fittedPercent() == history.fittedPercent() ? before : null));
+        return times(comparable, baseline.names() + (baseline.runs().contains(run) ? ", including this run" : ""));
     }
 
     private static BaselineTimes times(Map<String, Baseline.ScenarioBaseline> scenarios, String source) {

@@ -2,13 +2,18 @@ package aeterna.chaos.session;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.model.Activity;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.results.Series;
+import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.Repetition;
+import aeterna.chaos.run.ResultListener;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.session.parts.Diagnoses;
@@ -19,8 +24,10 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.RunRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Gives each scenario a steady stack of the right version, and a runner. */
@@ -34,6 +41,8 @@ public final class ScenarioRuns {
     private final Console console;
     private final Timekeeper time;
     private final List<Runner> runnersOfTrial = new ArrayList<>();
+    private final Map<StackVersion, List<History>> attempts = new EnumMap<>(StackVersion.class);
+    private final LoadPlanner loads;
     private final PreviousExperiment previous = new PreviousExperiment();
     private Optional<Repetition> trialOfRound = Optional.empty();
     private boolean justDeployed = true;
@@ -56,6 +65,7 @@ public final class ScenarioRuns {
         this.end = end;
         this.console = console;
         this.time = time;
+        loads = new LoadPlanner(request.trials(), this::attempts);
     }
 
     /** Limits a scenario's runners to one trial, and returns their attempts. */
@@ -142,13 +152,22 @@ public final class ScenarioRuns {
                         time,
                         tested.journal(),
                         record.histories(),
-                        trial -> context(
-                                record.setting(setting, trial),
-                                record.earlier(deployed()).folder()),
+                        trial -> prepare(record.setting(setting, trial)),
                         progress,
                         missing)
                 .stoppedBy(tested.stopConditions())
-                .reportingTo(progress);
+                .reportingTo(new ResultListener() {
+                    @Override
+                    public void attempted(History attempt) {
+                        attempts(deployed()).add(attempt);
+                        progress.attempted(attempt);
+                    }
+
+                    @Override
+                    public void finished(Series series) {
+                        progress.finished(series);
+                    }
+                });
         var checked = runner.changing(experiment -> {
             // The expectation is the release's, and may name a promise that the reference does not have.
             if (deployed() == StackVersion.RELEASE) {
@@ -176,13 +195,30 @@ public final class ScenarioRuns {
                         repeat.histories().masking(tested.setup().mask()),
                         trial -> context(
                                 setting.with(trial, setting.seed()),
-                                repeat.trial().folder()),
+                                repeat.trial().folder(),
+                                LoadPlanner.sameAs(setting)),
                         progress,
                         Repetition.of(1, trials.repeatVoid()))
                 .changing(trials::adjust));
     }
 
-    private RunContext context(Setting setting, RunDirectory folder) {
+    /** All attempts on a version, including those before the run was resumed. */
+    private List<History> attempts(StackVersion version) {
+        return attempts.computeIfAbsent(
+                version, any -> new ArrayList<>(record.earlier(version).histories()));
+    }
+
+    /** After an excused miss, it first undoes the moves of pods and leaders that would make the next attempt easier. */
+    private RunContext prepare(Setting setting) {
+        Series.of(attempts(deployed())).stream()
+                .filter(series -> series.scenario().equals(setting.scenario()))
+                .map(series -> series.attemptsAt(setting.trial().number()))
+                .filter(TrialAttempts::open)
+                .forEach(trial -> tested.restorePlacement(trial.slowFailovers()));
+        return context(setting, record.earlier(deployed()).folder(), loads.next(setting, deployed()));
+    }
+
+    private RunContext context(Setting setting, RunDirectory folder, LoadLevel load) {
         progress.at(setting);
         var setup = tested.setup();
         var stack = tested.stack();
@@ -190,7 +226,9 @@ public final class ScenarioRuns {
         return new RunContext(
                 setting,
                 watch.observers().stream()
-                        .map(observer -> observer.atRate(request.trials().ratePercent()))
+                        .filter(observer -> !observer.addsLoad()
+                                || Math.min(load.percent(), request.trials().ratePercent())
+                                        >= ExperimentConditions.FULL_RATE)
                         .toList(),
                 stack.waits(time),
                 setup.testbed().disposable() ? stack::repair : List::of,
@@ -203,6 +241,7 @@ public final class ScenarioRuns {
                         setup.plan(),
                         () -> setup.selected().contents().objects(),
                         watch.logs(),
-                        setup.mask()));
+                        setup.mask()),
+                load);
     }
 }

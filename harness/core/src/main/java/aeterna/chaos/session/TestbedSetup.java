@@ -21,6 +21,7 @@ import aeterna.chaos.session.parts.RunConditions;
 import aeterna.chaos.session.testbed.CreatedResources;
 import aeterna.chaos.session.testbed.ExistingClusterRun;
 import aeterna.chaos.session.testbed.MovedPorts;
+import aeterna.chaos.session.testbed.OtherStacks;
 import aeterna.chaos.session.testbed.PreparationTimes;
 import aeterna.chaos.session.testbed.TestbedRepair;
 import aeterna.chaos.stack.ComponentStack;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds or creates a testbed, deploys the stack, and holds the testbed's lock until it is closed. The testbed keeps running afterwards.
@@ -139,6 +141,11 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             harness.metrics().ensureOn(testbed, progress, clock);
         } else if (!created.testbedIsOurs()) {
             checkRoomOnReuse();
+            OtherStacks.notice(
+                            testbed.cluster(),
+                            Stream.concat(Stream.of(plan.namespace()), plan.otherNamespaces().stream())
+                                    .toList())
+                    .ifPresent(tell);
         }
         return testbed;
     }

@@ -14,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
  *
  * @param seed the seed of all random choices; empty for a random seed
  * @param number how many trials of each, at least 1; the least number if there is a budget
- * @param repeatVoid whether a VOID is repeated if its cause does not depend on the outcome
+ * @param repeatVoid whether a VOID is repeated if its cause does not depend on the outcome, or is a lack of CPUs
  * @param healAfter when to remove a fault although clients have not recovered; empty for each experiment's timeout
  * @param dryRun true to print the targets without injecting any fault
  * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
@@ -30,7 +31,7 @@ import java.util.function.Predicate;
  * @param runBudget the time for a whole gated run; empty for no limit
  * @param against the version that a gated run also measures
  * @param tryFix whether each BROKEN experiment is repeated with the patches of its fix
- * @param ratePercent the clients' request rates, relative to those that the scenarios declare
+ * @param rate the clients' request rates, in percent of those that the scenarios declare; empty to fit them to the host
  */
 public record TrialRequest(
         OptionalLong seed,
@@ -43,7 +44,7 @@ public record TrialRequest(
         Optional<Duration> runBudget,
         Optional<ReferenceRequest> against,
         boolean tryFix,
-        int ratePercent) {
+        OptionalInt rate) {
     private static final String AUTO = "auto";
 
     /** Enough for 30 trials of an experiment that takes 90 s. */
@@ -80,7 +81,7 @@ public record TrialRequest(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                ExperimentConditions.FULL_RATE);
+                OptionalInt.empty());
     }
 
     /** A fixed number of trials, without a gate. */
@@ -164,19 +165,24 @@ public record TrialRequest(
     }
 
     /** Parses {@code --rate}. The percent sign is required, because a plain number could mean requests per second. */
-    public static int ratePercent(String text) {
+    public static OptionalInt rate(String text) {
         if (text.isEmpty()) {
-            return ExperimentConditions.FULL_RATE;
+            return OptionalInt.empty();
         }
         if (!text.matches("[1-9][0-9]{1,2} ?%")) {
             throw new Problem("invalid rate '" + text + "'", "Specify a percentage from 10% to 999%, such as 25%.");
         }
-        return Integer.parseInt(text.replace("%", "").strip());
+        return OptionalInt.of(Integer.parseInt(text.replace("%", "").strip()));
+    }
+
+    /** The request rates before any are fitted to the host. */
+    public int ratePercent() {
+        return rate.orElse(ExperimentConditions.FULL_RATE);
     }
 
     /** The experiment with this run's request rates and fault duration. */
     Experiment adjust(Experiment declared) {
-        var scaled = declared.atRate(ratePercent);
+        var scaled = declared.atRate(ratePercent());
         return healAfter.map(scaled::healAfter).orElse(scaled);
     }
 

@@ -207,7 +207,11 @@ public class ComponentStack {
     /** The component's workloads are rolled out, and their pods are Ready. */
     protected final SteadyCheck rolledOut(Component component) {
         var name = component.id() + ": rolled out";
-        var workloads = SteadyCheck.named(name, () -> readiness().look(component));
+        var workloads = SteadyCheck.named(
+                name,
+                () -> Readiness.watched(cluster, namespace(), known)
+                        .of(components)
+                        .look(component));
         return installation()
                 .flatMap(Installation::ready)
                 .map(ready -> SteadyChecks.all(name, List.of(workloads, ready)))

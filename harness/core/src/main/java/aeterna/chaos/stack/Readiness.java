@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -26,11 +27,21 @@ import java.util.stream.Collectors;
 public record Readiness(
         Map<String, Rollout> rollouts, List<PodStatus> pods, ExpectedIssues known, Map<String, Integer> leastReady) {
     public static Readiness take(Cluster cluster, String namespace, ExpectedIssues known) {
+        return take(cluster, namespace, known, () -> cluster.pods(namespace, Map.of()));
+    }
+
+    /** The same with the pods of the watch, if there is one. The rollouts are listed, so a watch that lags hides no unready replica. */
+    static Readiness watched(Cluster cluster, String namespace, ExpectedIssues known) {
+        return take(cluster, namespace, known, () -> cluster.recentPods(namespace, Map.of()));
+    }
+
+    private static Readiness take(
+            Cluster cluster, String namespace, ExpectedIssues known, Supplier<List<PodStatus>> pods) {
         return new Readiness(
                 cluster.rollouts(namespace).stream()
                         .collect(Collectors.toMap(
                                 Rollout::name, Function.identity(), (one, other) -> one, TreeMap::new)),
-                cluster.pods(namespace, Map.of()).stream()
+                pods.get().stream()
                         .filter(pod -> !pod.phase().equals("Succeeded"))
                         .toList(),
                 known,

@@ -31,11 +31,11 @@ public final class ClientSection {
     private static final Duration MAX_DEADLINE = Duration.ofSeconds(30);
 
     /** The default resolves an outage of a second, and is light enough for two CPUs. */
-    private static final Key<Duration> EVERY = Key.optional(
+    static final Key<Duration> EVERY = Key.optional(
                     "every",
                     ValueType.duration(),
                     "The interval between requests. A client sends two such streams: one opens a new connection for each request, and one"
-                            + " reuses connections. A long deadline raises the default.")
+                            + " reuses connections. A long deadline raises the default, and so does a host that is short of CPUs.")
             .withDefault("100ms");
 
     private static final Key<Duration> DEADLINE = Key.optional(

@@ -110,6 +110,11 @@ public record ClientSpec(
                 : Optional.empty();
     }
 
+    /** Whether the file sets its request interval. */
+    public boolean hasOwnRate() {
+        return arguments.has(ClientSection.EVERY);
+    }
+
     public ClientAdvice advice() {
         return new ClientAdvice(protocol, tls.isPresent());
     }

@@ -157,6 +157,17 @@ public final class Clients implements Workload {
                 spacing(connection, endpoint.traits()).multipliedBy(100).dividedBy(percent));
     }
 
+    @Override
+    @API(status = INTERNAL)
+    public Clients lowered(RateCut cut) {
+        var changes = Arrays.stream(Connection.values())
+                .filter(connection ->
+                        cut.declaredRates() || spacing.apply(connection).isEmpty())
+                .map(connection -> spacing(connection, EndpointTraits.DEFAULT))
+                .anyMatch(interval -> !cut.applyTo(interval).equals(interval));
+        return changes ? spaced(connection -> cut.applyTo(spacing(connection, endpoint.traits()))) : this;
+    }
+
     Clients readBackBy(Reader other) {
         return new Clients(kind, endpoint, Optional.of(other), spacing, deadline, latencyLimit, expiry);
     }
@@ -190,6 +201,11 @@ public final class Clients implements Workload {
         @Override
         public Workload atRate(int percent) {
             return new DerivedWorkload(clients.atRate(percent), variant, build);
+        }
+
+        @Override
+        public Workload lowered(RateCut cut) {
+            return new DerivedWorkload(clients.lowered(cut), variant, build);
         }
 
         @Override

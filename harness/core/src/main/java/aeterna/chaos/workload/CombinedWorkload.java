@@ -29,6 +29,12 @@ record CombinedWorkload(List<Workload> workloads) implements Workload {
     }
 
     @Override
+    public Workload lowered(RateCut cut) {
+        return new CombinedWorkload(
+                workloads.stream().map(one -> one.lowered(cut)).toList());
+    }
+
+    @Override
     public String toString() {
         return workloads.stream().map(Workload::toString).collect(Collectors.joining(" and "));
     }

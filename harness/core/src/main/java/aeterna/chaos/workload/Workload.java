@@ -23,6 +23,12 @@ public interface Workload {
         return this;
     }
 
+    /** These clients with the rates that the harness chose lowered. The result equals this workload if no rate changes. */
+    @API(status = INTERNAL)
+    default Workload lowered(RateCut cut) {
+        return this;
+    }
+
     /** Combines several workloads. */
     static Workload together(Workload... workloads) {
         return new CombinedWorkload(List.of(workloads));

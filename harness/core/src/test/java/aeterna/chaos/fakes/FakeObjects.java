@@ -38,6 +38,11 @@ public final class FakeObjects implements ClusterObjects {
     }
 
     @Override
+    public void patchStatus(ObjectId id, ObjectNode fields) {
+        all.get(id).withObject("status").setAll(fields);
+    }
+
+    @Override
     public void delete(ObjectId id) {
         all.remove(id);
     }

@@ -15,6 +15,7 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.run.Experiment;
+import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.run.RunContext;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A runner with everything around it faked but the files. */
 public final class Rig {
@@ -59,6 +61,7 @@ public final class Rig {
     public String strange = "";
     public Expectation expected = Expectation.held();
     public Repetition repetition = Repetition.NONE;
+    public Supplier<LoadLevel> load = () -> LoadLevel.UNCHANGED;
     /** Told of each step of a run as it begins. */
     public Consumer<String> onStep = step -> {};
 
@@ -109,7 +112,8 @@ public final class Rig {
                         folder.resolve("evidence"),
                         previous,
                         ledger,
-                        diagnoses),
+                        diagnoses,
+                        load.get()),
                 progress(),
                 repetition);
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which baselines the gate uses, skips and refuses. */
+/** Which baselines the gate uses and refuses. */
 class BaselineMatchTest {
     private final JudgedTrials before = new JudgedTrials("run-1", "A.a");
     private final JudgedTrials now = new JudgedTrials("run-2", "A.a");
@@ -28,12 +28,6 @@ class BaselineMatchTest {
 
     private static Baseline recorded(JudgedTrials trials) {
         return Baseline.of(trials.recovered(3_000, 3_100, 2_900, 3_000, 3_000).histories());
-    }
-
-    private Baseline shipped(JudgedTrials trials) throws IOException {
-        var json = recorded(trials).json().replace("\"shipped\" : false", "\"shipped\" : true");
-        return Baseline.read(Files.writeString(folder.resolve("baseline.json"), json))
-                .orElseThrow();
     }
 
     private static GatePolicy byDefault(Baseline baseline) {
@@ -54,64 +48,49 @@ class BaselineMatchTest {
     }
 
     @Test
-    void aLikeHostIsCompared() throws IOException {
+    void aLikeHostIsCompared() {
         before.on(2, 2, 60);
         now.on(2, 1.6, 70);
         assertThat(gateSlowerRun(recorded(before)).exitCode()).isOne();
-        assertThat(gateSlowerRun(shipped(before)).exitCode()).isOne();
     }
 
     @ParameterizedTest
     @CsvSource({"4, 2, 60", "2, 1, 60", "2, 2, 75", "2, 2, 45"})
-    void anUnlikeHostRefusesTheUsersBaselineAndSkipsTheShippedOne(int cpus, double free, long millis)
-            throws IOException {
+    void anUnlikeHostIsRefused(int cpus, double free, long millis) {
         before.on(2, 2, 60);
         now.on(cpus, free, millis);
-        var shipped = shipped(before);
-        var result = gateSlowerRun(shipped);
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.baseline()).isEmpty();
-        assertThat(byDefault(shipped).decided(new Series(now.histories().subList(0, 1))))
-                .isTrue();
+
         assertRefused(byDefault(recorded(before)), "host '2 CPUs, 2.0 free, benchmark 60 ms'");
-        assertRefused(new GatePolicy(shipped), "shipped baseline");
     }
 
     @Test
-    void anotherSettingRefusesTheUsersBaselineAndSkipsTheShippedOne() throws IOException {
+    void anotherSettingIsRefused() {
         now.under("real", "tuned");
-        assertThat(gateSlowerRun(shipped(before)).notCompared())
-                .singleElement()
-                .asString()
-                .contains("postgres=real");
+
         assertRefused(byDefault(recorded(before)), "postgres=real");
     }
 
     @ParameterizedTest
     @CsvSource({"true, this run", "false, the baseline"})
-    void withAnUnknownHostOnlyTheUsersBaselineIsCompared(boolean inBaseline, String unknown) throws IOException {
+    void anUnknownHostIsComparedWithAWarning(boolean inBaseline, String unknown) {
         (inBaseline ? before : now).on(2, 2, 60);
         var result = gateSlowerRun(recorded(before));
         assertThat(result.exitCode()).isOne();
         assertThat(result.notCompared()).singleElement().asString().startsWith(unknown + " does not record its host");
-        assertThat(gateSlowerRun(shipped(before)).exitCode()).isZero();
     }
 
     @Test
-    void aSkippedBaselineStillRequiresItsExperimentsOfTheSameStack() throws IOException {
-        assertThat(gateSlowerRun(shipped(new JudgedTrials("run-1", "B.b"))).exitCode())
-                .isEqualTo(3);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"shop", "recommended"})
-    void theShippedBaselineDoesNotExistForACustomStack(String name) throws IOException {
-        now.customStack(name);
-        var shipped = shipped(new JudgedTrials("run-1", "B.b"));
-        assertThat(gateSlowerRun(shipped))
-                .isEqualTo(new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT)
-                        .compare(now.histories(), GateScope.ALL));
-        assertRefused(new GatePolicy(shipped), "there is no baseline for the stack " + name);
+    void anExperimentAtAnotherFittedRateIsNeitherComparedNorAdded() throws IOException {
+        var baseline = Baseline.read(Files.writeString(
+                        folder.resolve("fitted.json"),
+                        recorded(before.fitted(50)).json()))
+                .orElseThrow();
+        var later = recorded(now.fitted(25));
+        assertThat(byDefault(baseline).compare(now.histories(), GateScope.ALL).unproven())
+                .singleElement()
+                .asString()
+                .contains("25%", "the baseline at 50%");
+        assertThatThrownBy(() -> baseline.and(later)).hasMessageContaining("at 50% in the baseline");
     }
 
     @Test
@@ -142,7 +121,7 @@ class BaselineMatchTest {
         var old = Baseline.read(Files.writeString(folder.resolve("old.json"), json))
                 .orElseThrow();
 
-        assertThat(gateSlowerRun(shipped(before)).exitCode()).isOne();
+        assertThat(gateSlowerRun(recorded(before)).exitCode()).isOne();
         assertRefused(byDefault(old), "fault revision '1', but this run has '2'");
         assertThatThrownBy(() -> old.and(recorded(now))).hasMessageContaining("fault revision");
     }
@@ -154,8 +133,8 @@ class BaselineMatchTest {
     }
 
     @Test
-    void aLostCapabilityFailsTheGateAndANewOneDoesNot() throws IOException {
-        var baseline = shipped(before.on(2, 2, 60).release("1", "storing memories"));
+    void aLostCapabilityFailsTheGateAndANewOneDoesNot() {
+        var baseline = recorded(before.on(2, 2, 60).release("1", "storing memories"));
         var poorer = recorded(now.on(2, 2, 60).release("2"));
 
         for (var policy : List.of(byDefault(baseline), byDefault(poorer).against("1", before.histories()))) {

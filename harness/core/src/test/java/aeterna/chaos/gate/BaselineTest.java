@@ -120,13 +120,12 @@ class BaselineTest {
     }
 
     @Test
-    void theCommittedBaselineOpens() throws IOException {
-        var baseline = Baseline.read(Path.of("reports/baseline.json")).orElseThrow();
+    void theBaselineThatWasShippedOpensButIsNotTheUsers() throws IOException {
+        var shipped = Path.of("src/test/released/9f2acc17/baseline.json");
+        var baseline = Baseline.read(shipped).orElseThrow();
         assertThat(baseline.scenarios().values())
                 .anyMatch(scenario -> scenario.promises().containsKey("recoveryTime"));
-        assertThat(baseline.shipped())
-                .as("after recording it, set the key 'shipped': see docs/reference/gate.md")
-                .isTrue();
+        assertThat(Baseline.readOwn(shipped)).isEmpty();
         assertThat(Baseline.read(file(baseline.json()))).contains(baseline);
     }
 

@@ -178,8 +178,8 @@ class RepetitionTest {
         var excused = new History(List.of(
                 Histories.began(),
                 Histories.injecting(1),
-                new Entry.Judged(9, Verdict.VOID, "starved", Reason.CPU_STARVED)));
-        assertThat(Repetition.of(1, true).repeats(excused, 0)).isFalse();
+                new Entry.Judged(9, Verdict.VOID, "a volume cannot move", Reason.IMMOVABLE_VOLUME)));
+        assertThat(Repetition.of(1, true).repeats(List.of(excused))).isFalse();
         assertThat(Repetition.toComplete(List.of(excused), 2, true).trials()).containsExactly(new Trial(2, 2, 1));
         assertThat(auto(List.of(excused), Duration.ofHours(1), Series::decided).complete())
                 .isTrue();

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -100,7 +101,7 @@ class ReferenceStackTest {
                         Optional.empty(),
                         Optional.of(new ReferenceRequest(source, images, List.of())),
                         false,
-                        100),
+                        OptionalInt.empty()),
                 ReportRequest.of(new Reports(cache), "", ""),
                 List.of(),
                 List.of());

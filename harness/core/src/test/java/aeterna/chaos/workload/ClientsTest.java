@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.client.TemplateEndpoint;
@@ -112,6 +113,28 @@ class ClientsTest {
         assertThat(clients(declared.atRate(25)))
                 .map(client -> client.spacing().toMillis())
                 .containsExactly(400L, 200L, 800L, 800L, 800L, 800L);
+    }
+
+    @Test
+    void fittingLowersOnlyTheRatesThatTheHarnessChose() {
+        var cut = new RateCut(25, Optional.empty(), false);
+        var declared =
+                Workload.together(AckedWrites.to(web).every(ofMillis(200)).withReads());
+        assertThat(declared.lowered(cut)).isEqualTo(declared);
+        assertThat(clients(Workload.together(Reads.through(database), new DefaultRates(declared))
+                        .lowered(cut)))
+                .map(client -> client.spacing().toMillis())
+                .containsExactly(400L, 200L, 800L, 800L, 800L, 800L);
+    }
+
+    @Test
+    void fittingKeepsTheRequestsThatAPromiseNeeds() {
+        var cut = new RateCut(25, Promises.errorRateAtMost(0.01).longestInterval(), true);
+        assertThat(clients(Workload.together(Reads.through(database), Reads.through(web, ofSeconds(1)))
+                        .lowered(cut)))
+                .map(client -> client.spacing().toMillis())
+                .containsExactly(300L, 200L, 1000L, 1000L);
+        assertThat(Promises.servedAgainWithin(ofSeconds(2)).longestInterval()).contains(ofMillis(200));
     }
 
     @Test

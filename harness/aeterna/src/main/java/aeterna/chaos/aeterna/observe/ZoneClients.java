@@ -27,18 +27,12 @@ import java.util.TreeMap;
  * @param namespace the namespace of the pods and the Services
  * @param labels the labels of the pods to run in
  * @param services the requests to send
- * @param spacing the request interval of each client
  */
 public record ZoneClients(
-        Testbed testbed,
-        String namespace,
-        Map<String, String> labels,
-        List<AskedService> services,
-        Timekeeper time,
-        Duration spacing)
+        Testbed testbed, String namespace, Map<String, String> labels, List<AskedService> services, Timekeeper time)
         implements Observer {
-    /** Short enough to detect an outage of one second. */
-    private static final Duration SPACING = Duration.ofMillis(500);
+    /** Enough to show which zones are served. Each request takes CPU time from the failover. */
+    private static final Duration SPACING = Duration.ofSeconds(2);
 
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
@@ -51,26 +45,6 @@ public record ZoneClients(
 
     public ZoneClients {
         services = List.copyOf(services);
-    }
-
-    public ZoneClients(
-            Testbed testbed,
-            String namespace,
-            Map<String, String> labels,
-            List<AskedService> services,
-            Timekeeper time) {
-        this(testbed, namespace, labels, services, time, SPACING);
-    }
-
-    @Override
-    public ZoneClients atRate(int percent) {
-        return new ZoneClients(
-                testbed,
-                namespace,
-                labels,
-                services,
-                time,
-                spacing.multipliedBy(100).dividedBy(percent));
     }
 
     /**
@@ -179,7 +153,7 @@ public record ZoneClients(
                 name,
                 Op.Kind.READ,
                 Op.Connection.NEW,
-                spacing,
+                SPACING,
                 DEADLINE,
                 CAP,
                 zone.name(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
@@ -61,7 +62,15 @@ class ZoneClientsTest {
     }
 
     @Test
-    void aLowerRateAlsoAppliesInTheZones() {
-        assertThat(clients.atRate(25).spacing()).isEqualTo(Duration.ofSeconds(2));
+    void theyStartOnlyOnceAndOnlyForAFaultOfAZone() {
+        try (var watch = new DuringZoneFaults(clients).watch(entries::add)) {
+            watch.beforeFault(BlastRadius.of(List.of(), List.of("node-1"), List.of()));
+            assertThat(world.subscriptions).isZero();
+            var zone = BlastRadius.of(List.of(), List.of("node-1"), List.of("zone-a"));
+            watch.beforeFault(zone);
+            watch.beforeFault(zone);
+            assertThat(world.subscriptions).isOne();
+        }
+        assertThat(world.subscriptions).isZero();
     }
 }

@@ -71,6 +71,34 @@ public record Series(List<History> histories) {
         return histories.stream().filter(history -> !repeated(history)).toList();
     }
 
+    /** The attempts at the trial with that number. */
+    public TrialAttempts attemptsAt(int number) {
+        return new TrialAttempts(
+                histories.stream()
+                        .filter(history -> trial(history).number() == number)
+                        .toList(),
+                expected());
+    }
+
+    /** Whether the trial of that attempt can still be decided by further attempts. */
+    public boolean awaitsAttempts(History attempt) {
+        return attemptsAt(trial(attempt).number()).open();
+    }
+
+    /** The counted attempts that decide the verdict: all but the {@linkplain #outweighed outweighed} ones. */
+    public List<History> deciding() {
+        return counted().stream().filter(history -> !outweighed(history)).toList();
+    }
+
+    /** True for an excused miss whose trial was decided by further attempts. It stays in the statistics. */
+    public boolean outweighed(History history) {
+        if (history.all(Finding.class).noneMatch(Finding::starved)) {
+            return false;
+        }
+        var attempts = attemptsAt(trial(history).number());
+        return attempts.outweighed() && attempts.excused().contains(history);
+    }
+
     /** True for a VOID that a later attempt has replaced. */
     public boolean repeated(History history) {
         return histories.stream()
@@ -81,9 +109,9 @@ public record Series(List<History> histories) {
                         : history.repeatable());
     }
 
-    /** The worst counted attempt. A deviation ranks first, then missing evidence, then a miss, then the slowest. */
+    /** The worst deciding attempt. A deviation ranks first, then missing evidence, then a miss, then the slowest. */
     public History decisive() {
-        return counted().stream()
+        return deciding().stream()
                 .max(Comparator.<History, Expectation.Match>comparing(expected()::match)
                         .thenComparing(history -> history.judged().verdict() != Verdict.HELD)
                         .thenComparing(Series::slowest)
@@ -96,13 +124,13 @@ public record Series(List<History> histories) {
         var decisive = decisive();
         return decisive.judged().verdict() != Verdict.HELD
                 ? decisive
-                : counted().stream()
+                : deciding().stream()
                         .filter(history -> history.judged().verdict() != Verdict.HELD)
                         .max(Comparator.comparing(history -> history.judged().verdict() == Verdict.BROKEN))
                         .orElse(decisive);
     }
 
-    /** HELD only if every counted attempt was. */
+    /** HELD only if every deciding attempt was. */
     public Verdict verdict() {
         return representative().judged().verdict();
     }
@@ -122,10 +150,10 @@ public record Series(List<History> histories) {
      * undo, or once enough were as expected to bound the rate of surprises at 10 %.
      */
     public boolean decided() {
-        return !asExpected() || verdict() == Verdict.VOID || counted().size() >= CONVINCING_TRIALS;
+        return !asExpected() || verdict() == Verdict.VOID || deciding().size() >= CONVINCING_TRIALS;
     }
 
-    /** Whether every counted attempt met the expectation. */
+    /** Whether every deciding attempt met the expectation. */
     public boolean asExpected() {
         return expected().metBy(decisive());
     }

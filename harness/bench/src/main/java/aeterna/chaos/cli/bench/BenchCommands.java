@@ -22,6 +22,7 @@ public final class BenchCommands implements CommandProvider {
                         .addSubcommand(new BenchJudgeCommand())
                         .addSubcommand(new BenchGateCommand())
                         .addSubcommand(new BenchContentionCommand())
+                        .addSubcommand(new BenchCpuCommand())
                         .addSubcommand(new BenchReportCommand())
                         .addSubcommand(new BenchConsistencyCommand())
                         .addSubcommand(new BenchTransactionsCommand())

@@ -1,39 +1,42 @@
 package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.BaselineOption;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.mutation.GateSimulation;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures the gate's error rates and duration in simulation. */
 @Command(
         name = "gate",
-        description = "Simulate the release gate with the noise of a baseline.",
+        description = "Simulate the release gate with the noise of a slow host, or of a baseline.",
         footer = {
             "",
             "Needs no Docker. Targets: an unchanged system passes 95%% of the runs, and a slowdown of 5 s in all"
-                    + " failovers fails 80%%.",
+                    + " failovers fails 90%%.",
             "Exit code: 0 both targets are met, 1 one is missed, 2 invalid usage."
         })
 @Example(does = "Simulate gates that compare with a reference", with = "--paired")
 final class BenchGateCommand extends Benchmark {
     private static final double LEAST_PASSED = 0.95;
-    private static final double LEAST_STOPPED = 0.8;
+    private static final double LEAST_STOPPED = 0.9;
 
     /** For an experiment that is not in the catalogue. */
     private static final Duration USUAL_TRIAL = Duration.ofSeconds(90);
 
-    @Mixin
-    private BaselineOption baseline;
+    @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
+            defaultValue = "${sys:chaos.baseline:-}",
+            description = "The baseline to take the noise from (default: a recording from a slow host).")
+    private String baseline;
 
     @Option(
             names = "--runs",
@@ -55,16 +58,7 @@ final class BenchGateCommand extends Benchmark {
     @Override
     public Integer call() {
         requireAtLeast(1, "--runs", runs);
-        var file = baseline.file(cliContext().home());
-        var measured = Baseline.read(file)
-                .filter(found -> !found.scenarios().isEmpty())
-                .orElseThrow(() -> new Problem(
-                        "the baseline " + file + " is missing or empty", "Record one with ./chaos baseline."));
-        if (measured.scenarios().values().stream().anyMatch(one -> one.trials().of() == 1)) {
-            throw new Problem(
-                    file + " has an experiment with one trial, which shows no noise",
-                    "Add a run with ./chaos baseline --add.");
-        }
+        var measured = baseline.isEmpty() ? GateSimulation.slowHost() : read(Path.of(baseline));
         var usually = Catalogue.durations(Catalogue.onClassPath().chosen(List.of()));
         out().println("noise       exit 0   exit 1   exit 3   median      p99  change");
         var met = true;
@@ -79,6 +73,19 @@ final class BenchGateCommand extends Benchmark {
             }
         }
         return exitCode(met);
+    }
+
+    private static Baseline read(Path file) {
+        var measured = Baseline.read(file)
+                .filter(found -> !found.scenarios().isEmpty())
+                .orElseThrow(() -> new Problem(
+                        "the baseline " + file + " is missing or empty", "Record one with ./chaos baseline."));
+        if (measured.scenarios().values().stream().anyMatch(one -> one.trials().of() == 1)) {
+            throw new Problem(
+                    file + " has an experiment with one trial, which shows no noise",
+                    "Add a run with ./chaos baseline --add.");
+        }
+        return measured;
     }
 
     private GateSimulation.SimulatedGates row(

@@ -1,6 +1,5 @@
 package aeterna.chaos.simulation.truth;
 
-import aeterna.chaos.simulation.truth.Trait.HostContention;
 import aeterna.chaos.simulation.truth.Trait.WitnessFailure;
 import java.util.Comparator;
 import java.util.Locale;
@@ -26,16 +25,20 @@ public record GroundTruth(WorldClass worldClass, String because) {
 
     public static GroundTruth of(World world) {
         var truth = asObserved(world);
-        var soundOnIdleHost = world.first(HostContention.class)
-                .filter(any -> world.fault().awaitsOneRecovery()
-                        && world.first(WitnessFailure.class).isEmpty())
-                .map(contention -> world.with(
-                        world.traits().stream().map(contention::removedFrom).toList()))
-                .filter(idle -> asObserved(idle).equals(SOUND))
+        if (truth.equals(SOUND)
+                || !world.fault().awaitsOneRecovery()
+                || world.first(WitnessFailure.class).isPresent()) {
+            return truth;
+        }
+        var idle = asObserved(world.onIdleHost());
+        // Five attempts can outnumber two starved ones.
+        var passes = world.first(Trait.PassingShortage.class)
+                .filter(shortage -> shortage.attempts() <= 2)
                 .isPresent();
-        return truth.worldClass == WorldClass.BROKEN && soundOnIdleHost
-                ? new GroundTruth(WorldClass.STARVED, truth.because)
-                : truth;
+        if (truth.worldClass == WorldClass.BROKEN && idle.equals(SOUND)) {
+            return passes ? SOUND : new GroundTruth(WorldClass.STARVED, truth.because);
+        }
+        return passes && idle.worldClass.compareTo(truth.worldClass) > 0 ? borderline(true, truth.because) : truth;
     }
 
     private static GroundTruth asObserved(World world) {

@@ -134,6 +134,17 @@ public sealed interface Trait {
         }
     }
 
+    /** The clients saturate the host from their start, and the Ready pods wait for it for that share of the time. */
+    record HostOverload(double share) implements Trait {
+        /** The outage that an overload causes: after the fault, the remaining pods never catch up. */
+        static Disruption backlog() {
+            return HostContention.failover(Symptom.DROPPED, World.FOREVER);
+        }
+    }
+
+    /** The host's contention or overload lasts only for that many attempts. */
+    record PassingShortage(int attempts) implements Trait {}
+
     /** The health check fails from the fault until that long after the last injection or removal. */
     record Unhealthy(double seconds) implements Trait {}
 

@@ -112,11 +112,29 @@ public record World(long seed, int replicas, WorldClient client, FaultPlan fault
 
     /** The world that a repeated attempt meets. After a witness that fails once, the defects are gone, so that a repeat would hide them. */
     public World repeated() {
+        var passing = first(Trait.PassingShortage.class);
+        if (passing.isPresent()) {
+            var left = passing.get().attempts() - 1;
+            return left == 0 ? onIdleHost() : replacing(passing.get(), new Trait.PassingShortage(left));
+        }
         return first(WitnessFailure.class).filter(WitnessFailure::once).isEmpty()
                 ? new World(seed + 1, replicas, client, fault, traits)
                 : with(traits.stream()
                         .flatMap(trait -> trait.withoutDefect().stream())
                         .toList());
+    }
+
+    /** The same world without the host's shortage and its effects. */
+    World onIdleHost() {
+        var contention = first(Trait.HostContention.class);
+        var overloaded = first(Trait.HostOverload.class).isPresent();
+        return with(traits.stream()
+                .filter(trait -> !(trait instanceof Trait.HostContention
+                        || trait instanceof Trait.HostOverload
+                        || trait instanceof Trait.PassingShortage))
+                .filter(trait -> !(overloaded && trait.equals(Trait.HostOverload.backlog())))
+                .map(trait -> contention.map(host -> host.removedFrom(trait)).orElse(trait))
+                .toList());
     }
 
     World with(List<Trait> others) {

@@ -393,6 +393,7 @@ public final class WorldGenerator {
 
     private void contention() {
         if (!sometimes(0.2)) {
+            overload();
             return;
         }
         double share = oneOf(0.2, 0.5, 0.6, 0.7, 0.9);
@@ -401,6 +402,24 @@ public final class WorldGenerator {
         if (fault.awaitsOneRecovery() && sometimes(0.5)) {
             traits.removeIf(Disruption.class::isInstance);
             traits.add(HostContention.failover(failure(), until));
+            passingShortage();
+        }
+    }
+
+    private void overload() {
+        if (!sometimes(0.1)) {
+            return;
+        }
+        traits.add(new Trait.HostOverload(oneOf(0.4, 0.6, 0.8)));
+        if (fault.awaitsOneRecovery() && sometimes(0.5)) {
+            traits.add(0, Trait.HostOverload.backlog());
+            passingShortage();
+        }
+    }
+
+    private void passingShortage() {
+        if (traits.stream().noneMatch(WitnessFailure.class::isInstance) && sometimes(0.6)) {
+            traits.add(new Trait.PassingShortage(oneOf(1, 1, 2, 3)));
         }
     }
 

@@ -40,8 +40,8 @@ public final class TrialOptions {
             defaultValue = "${sys:chaos.repeatVoid:-true}",
             fallbackValue = "true",
             description =
-                    "Repeat a VOID trial whose cause does not depend on the outcome (default: true). The report shows"
-                            + " every attempt. An attempt that missed a limit is never repeated.")
+                    "Repeat a VOID trial whose cause does not depend on the outcome, and add up to four attempts after a miss"
+                            + " that CPU starvation may explain (default: true). The report shows every attempt.")
     private boolean repeatVoid;
 
     @Option(
@@ -90,7 +90,8 @@ public final class TrialOptions {
             paramLabel = "PERCENT",
             defaultValue = "${sys:chaos.rate:-}",
             description =
-                    "Scale the request rates of the scenarios' readers and writers, such as 25%% for a stack that they overload.")
+                    "Set the request rates of the scenarios' readers and writers, such as 50%% (default: 100%%, or less if"
+                            + " the host is short of CPUs).")
     private String rate = "";
 
     @Option(
@@ -125,6 +126,6 @@ public final class TrialOptions {
                 limit,
                 reference,
                 tryFix || GateRequest.switchedOn(System.getProperties(), "chaos.tryFix"),
-                TrialRequest.ratePercent(rate));
+                TrialRequest.rate(rate));
     }
 }

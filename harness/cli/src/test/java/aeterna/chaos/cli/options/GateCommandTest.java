@@ -174,8 +174,8 @@ class GateCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"60, 2", "90, 1"})
-    void addingToTheShippedBaselineKeepsItsTrialsOnlyOnALikeHost(long benchmarkMs, int runs) throws IOException {
+    @CsvSource({"60", "90"})
+    void addingToTheBaselineThatWasShippedReplacesIt(long benchmarkMs) throws IOException {
         var file = folder.resolve("baseline.json");
         store("run-2", new JudgedTrials("run-2", "shop.kill-pod").on(2, 2, 60).recovered(3_000));
         store(
@@ -188,7 +188,7 @@ class GateCommandTest {
 
         var baseline = Baseline.read(file).orElseThrow();
         assertThat(baseline.shipped()).isFalse();
-        assertThat(baseline.runs()).hasSize(runs);
+        assertThat(baseline.runs()).containsExactly("run-3");
         assertThat(baseline.host().orElseThrow().benchmarkMs()).isEqualTo(benchmarkMs);
     }
 }

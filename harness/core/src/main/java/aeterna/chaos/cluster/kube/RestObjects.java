@@ -5,6 +5,8 @@ import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.model.Problem;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,17 @@ record RestObjects(KubernetesClient client) implements ClusterObjects {
                 }
             }
         }
+    }
+
+    @Override
+    public void patchStatus(ObjectId id, ObjectNode fields) {
+        KubeCluster.change(
+                "update the status of " + id,
+                () -> client.genericKubernetesResources(id.apiVersion(), id.kind())
+                        .inNamespace(id.namespace())
+                        .withName(id.name())
+                        .subresource("status")
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\":" + fields + "}"));
     }
 
     @Override

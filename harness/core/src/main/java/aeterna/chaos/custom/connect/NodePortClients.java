@@ -6,6 +6,7 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.stackfile.CustomPorts;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.workload.DefaultRates;
 import aeterna.chaos.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,11 @@ public final class NodePortClients implements ClientPlacement {
     @Override
     public Workload clients() {
         return Workload.together(IntStream.range(0, endpoints.size())
-                .mapToObj(number -> file.work(file.clients().get(number)).through(endpoints.get(number)))
+                .mapToObj(number -> {
+                    var client = file.clients().get(number);
+                    var workload = file.work(client).through(endpoints.get(number));
+                    return client.hasOwnRate() ? workload : new DefaultRates(workload);
+                })
                 .toArray(Workload[]::new));
     }
 

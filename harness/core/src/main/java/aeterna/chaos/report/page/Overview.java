@@ -41,7 +41,7 @@ record Overview(Report report, Html page) {
         var telling = all.stream()
                 .filter(series -> series.verdict() != Verdict.HELD
                         || !series.asExpected()
-                        || series.histories().stream().anyMatch(series::repeated))
+                        || series.deciding().size() < series.histories().size())
                 .sorted(Comparator.comparing(Series::asExpected))
                 .toList();
         if (telling.isEmpty()) {
@@ -96,7 +96,7 @@ record Overview(Report report, Html page) {
     private void signs(Series series, Verdict verdict) {
         for (var history : series.histories()) {
             if (history.judged().verdict() == verdict) {
-                var repeated = series.repeated(history);
+                var repeated = series.repeated(history) || series.outweighed(history);
                 var known = repeated || series.expected().metBy(history);
                 var trial = history.began().setting().trial().toString();
                 var title = series.scenario().replaceFirst("^[^.]*\\.", "") + (trial.isEmpty() ? "" : ", " + trial)

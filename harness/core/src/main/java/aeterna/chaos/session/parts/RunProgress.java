@@ -1,5 +1,6 @@
 package aeterna.chaos.session.parts;
 
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
@@ -140,6 +141,9 @@ public final class RunProgress implements Progress, ResultListener {
         var trial = attempt.began().setting().trial();
         if (firstTrial.isEmpty() && (trial.of() != 1 || !round.isEmpty())) {
             results.trial(attempt, which(trial));
+        } else if (attempt.all(Finding.class).anyMatch(Finding::starved)) {
+            // Further attempts take minutes.
+            results.trial(attempt, "attempt " + trial.attempt());
         }
     }
 

@@ -3,16 +3,20 @@ package aeterna.chaos.session.testbed;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.ResidueAudit;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.MovesLeader;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.RunLedger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Repairs the testbed and the stack between two scenarios. It first waits, then rolls back remaining faults and redeploys the stack, and
@@ -93,6 +97,34 @@ public final class TestbedRepair {
         return setup.replace();
     }
 
+    /** Prepares a further attempt. A failure is tolerated, because an attempt that spares one of those leaders does not count. */
+    public void restorePlacement(ComponentStack stack, List<RunEvent.LeaderHit> leaders, RunLedger ledger) {
+        var disturbing = tell.andThen(step -> ledger.disturbed());
+        for (var component : stack.components()) {
+            if (component instanceof MovesLeader movable) {
+                leaders.stream()
+                        .filter(leader -> leader.component().equals(component.id()))
+                        .findFirst()
+                        .filter(leader -> unsteady(stack).isEmpty()
+                                && notLeading(movable, leader.pod()).isPresent())
+                        .ifPresent(leader -> {
+                            disturbing.accept("making " + leader.pod() + " the primary again for the next attempt");
+                            failure(Executors.callable(() -> movable.switchOverTo(leader.pod()), Optional.empty()))
+                                    .or(() -> remaining(() ->
+                                            notLeading(movable, leader.pod()).or(() -> unsteadyNow(stack))))
+                                    .ifPresent(why -> tell.accept("the switchover failed: " + why));
+                        });
+            }
+        }
+        even(stack, disturbing);
+    }
+
+    private Optional<String> notLeading(MovesLeader component, String pod) {
+        return failure(() -> "primary".equals(component.roles().get(pod))
+                ? Optional.empty()
+                : Optional.of(pod + " is not the primary"));
+    }
+
     /** Spreads the replicas over the zones again, so that a scenario does not inherit the previous one's placement. */
     public ComponentStack even(ComponentStack stack) {
         return even(stack, tell);
@@ -127,8 +159,13 @@ public final class TestbedRepair {
     }
 
     private Optional<String> unsteady(ComponentStack stack) {
+        return remaining(() -> unsteadyNow(stack));
+    }
+
+    /** The obstacle that is left at the timeout; empty as soon as there is none. */
+    private Optional<String> remaining(Supplier<Optional<String>> obstacle) {
         try {
-            return time.until(TIMEOUT, INTERVAL, () -> unsteadyNow(stack), Optional::isEmpty);
+            return time.until(TIMEOUT, INTERVAL, obstacle::get, Optional::isEmpty);
         } catch (InterruptedException stopped) {
             throw interrupted(stopped);
         }

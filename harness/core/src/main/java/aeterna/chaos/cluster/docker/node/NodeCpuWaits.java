@@ -54,7 +54,8 @@ public final class NodeCpuWaits {
                         line.optional("host")
                                 .map(host -> new RunEvent.HostLoad(
                                         host.get("cpus").asInt(),
-                                        host.get("demand").asDouble()))),
+                                        host.get("demand").asDouble(),
+                                        host.optional("idle").map(JsonNode::asDouble)))),
                 duration(line.get("stolen_nanos")),
                 line.get("saturated").asBoolean());
     }

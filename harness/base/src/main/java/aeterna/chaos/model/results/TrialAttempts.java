@@ -1,0 +1,107 @@
+package aeterna.chaos.model.results;
+
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The attempts at one trial. A miss that the host's lack of CPUs may explain is <i>excused</i>. It proves nothing either way, so further
+ * attempts follow until those that meet the expectation outnumber the excused ones.
+ *
+ * @param attempts in order. A {@linkplain History#repeatable() repeatable} VOID is left out, because it says nothing about the stack
+ */
+public record TrialAttempts(List<History> attempts, Expectation expected) {
+    /** The most attempts at a trial that began with an excused miss. */
+    private static final int MOST = 5;
+
+    /** A failover that takes less than this part of a limit hardly contributes to missing it. */
+    private static final int MINOR_FAILOVER = 5;
+
+    public TrialAttempts {
+        attempts = attempts.stream().filter(attempt -> !attempt.repeatable()).toList();
+    }
+
+    /** The attempts that would have met the expectation, but for a miss that the host may explain. */
+    public List<History> excused() {
+        return attempts.stream()
+                .filter(attempt -> expected.match(attempt) == Expectation.Match.UNPROVEN
+                        && attempt.all(Finding.class).anyMatch(Finding::starved)
+                        && attempt.all(Finding.class)
+                                .filter(finding -> finding.verdict() == Verdict.VOID && finding.missed())
+                                .allMatch(Finding::starved))
+                .toList();
+    }
+
+    /** Whether the other attempts have decided the trial in place of the excused ones. */
+    public boolean outweighed() {
+        var excused = excused().size();
+        return excused > 0 && (evidence().count() > excused || evidence().anyMatch(this::confirmsMisses));
+    }
+
+    /** Whether a further attempt is needed, and can still decide the trial. */
+    public boolean open() {
+        var excused = excused().size();
+        var left = MOST - attempts.size();
+        return excused > 0
+                && left > 0
+                && !outweighed()
+                && excused + attempts.stream().filter(expected::metBy).count() == attempts.size()
+                && (evidence().count() + left > excused || expected.metBy(Verdict.BROKEN));
+    }
+
+    /** The leaders whose failover may have caused an excused miss. A failover moves a leader, so a further attempt can miss it. */
+    public List<RunEvent.LeaderHit> slowFailovers() {
+        return excused().stream().flatMap(TrialAttempts::slowFailovers).toList();
+    }
+
+    private static Stream<RunEvent.LeaderHit> slowFailovers(History attempt) {
+        var minor = starved(attempt)
+                .map(finding -> finding.limit().orElse(Duration.ZERO))
+                .min(Comparator.naturalOrder())
+                .orElseThrow()
+                .dividedBy(MINOR_FAILOVER);
+        return attempt.all(RunEvent.LeaderHit.class)
+                .filter(leader -> leader.replacedAfter()
+                        .filter(time -> time.compareTo(minor) >= 0)
+                        .isPresent());
+    }
+
+    /** The component of a {@linkplain #slowFailovers() slow failover} whose leader a HELD attempt spared. It then does not count. */
+    public Optional<String> sparedBy(History attempt) {
+        var hit = attempt.all(RunEvent.LeaderHit.class)
+                .map(RunEvent.LeaderHit::component)
+                .toList();
+        return slowFailovers().stream()
+                .map(RunEvent.LeaderHit::component)
+                .filter(component -> attempt.judged().verdict() == Verdict.HELD && !hit.contains(component))
+                .findFirst();
+    }
+
+    private Stream<History> evidence() {
+        return attempts.stream()
+                .filter(attempt -> expected.metBy(attempt) && sparedBy(attempt).isEmpty());
+    }
+
+    /** Whether it missed the same promises without an excuse. */
+    private boolean confirmsMisses(History attempt) {
+        var broken = attempt.all(Finding.class)
+                .filter(finding -> finding.verdict() == Verdict.BROKEN)
+                .map(Finding::id)
+                .toList();
+        return excused().stream()
+                .flatMap(TrialAttempts::starved)
+                .map(Finding::id)
+                .allMatch(broken::contains);
+    }
+
+    private static Stream<Finding> starved(History attempt) {
+        return attempt.all(Finding.class).filter(Finding::starved);
+    }
+}

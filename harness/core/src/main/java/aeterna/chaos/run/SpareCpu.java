@@ -1,0 +1,77 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.attribution.IntervalIndex;
+import aeterna.chaos.check.Outages;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.RunEvent.ShortageResponse;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.apache.commons.lang3.ObjectUtils;
+
+/** Reads from a history whether the host had CPU to spare. */
+final class SpareCpu {
+    /** The idle CPUs that a failover needs. */
+    private static final double NEEDED = 0.7;
+
+    /** With fewer idle CPUs, the host does not even carry the load. */
+    private static final double SATURATED = 0.1;
+
+    private static final Duration RECENT = Duration.ofSeconds(10);
+    private static final int LEAST_SAMPLES = 3;
+
+    /** The host is sampled once in this time, so a shorter saturation may have been beside the outage. */
+    private static final Duration SAMPLE = Duration.ofSeconds(1);
+
+    private SpareCpu() {}
+
+    /** The shortage in the last seconds; empty if a failover has enough CPU, or the host is not measured. */
+    static Optional<RunEvent.CpuShortage> shortage(History history, long now, ShortageResponse planned) {
+        var loads = history.all(RunEvent.CpuWaited.class)
+                .filter(sample -> sample.at() > now - RECENT.toNanos())
+                .flatMap(sample -> sample.host().stream())
+                .filter(load -> load.idle().isPresent())
+                .toList();
+        if (loads.size() < LEAST_SAMPLES) {
+            return Optional.empty();
+        }
+        var idle = median(loads, load -> load.idle().orElseThrow());
+        if (idle >= NEEDED) {
+            return Optional.empty();
+        }
+        var cpus = loads.get(0).cpus();
+        var needed = Math.max(cpus + 1, (int) Math.ceil(median(loads, RunEvent.HostLoad::demand) + NEEDED));
+        // A host that carries the lowest load can still show that a promise is kept.
+        var response = planned == ShortageResponse.REFUSE && idle >= SATURATED ? ShortageResponse.PROCEED : planned;
+        return Optional.of(new RunEvent.CpuShortage(now, cpus, idle, needed, response));
+    }
+
+    private static double median(List<RunEvent.HostLoad> loads, ToDoubleFunction<RunEvent.HostLoad> value) {
+        return loads.stream().mapToDouble(value).sorted().toArray()[loads.size() / 2];
+    }
+
+    /** The outage in which the host was saturated for longest; empty if it was in none. */
+    static Optional<RunEvent.OutageSaturated> duringOutage(History history, long now) {
+        var samples = history.all(Entry.Saturated.class).toList();
+        if (samples.isEmpty() || history.injectedAt().isEmpty()) {
+            return Optional.empty();
+        }
+        var index = new IntervalIndex<>(samples, Entry.Saturated::began, Entry.Saturated::at);
+        return Outages.of(history).values().stream()
+                .flatMap(List::stream)
+                .map(outage -> {
+                    var saturated = index.touching(outage.from(), outage.to())
+                            .mapToLong(sample ->
+                                    Math.min(sample.at(), outage.to()) - Math.max(sample.began(), outage.from()))
+                            .sum();
+                    return new RunEvent.OutageSaturated(
+                            now, ObjectUtils.min(Duration.ofNanos(saturated), outage.measured()), outage.measured());
+                })
+                .max(Comparator.comparing(RunEvent.OutageSaturated::saturated))
+                .filter(worst -> worst.saturated().compareTo(SAMPLE) >= 0);
+    }
+}

@@ -1,0 +1,93 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent.ShortageResponse;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.LoadLevel;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Chooses the load of each attempt. It needs only the attempts so far, so a resumed run continues at the same load. */
+final class LoadPlanner {
+    private final TrialRequest trials;
+    private final Function<StackVersion, List<History>> attempts;
+
+    /** @param attempts all attempts of the run on a version, in order */
+    LoadPlanner(TrialRequest trials, Function<StackVersion, List<History>> attempts) {
+        this.trials = trials;
+        this.attempts = attempts;
+    }
+
+    LoadLevel next(Setting setting, StackVersion version) {
+        if (trials.rate().isPresent()) {
+            return LoadLevel.UNCHANGED;
+        }
+        var scenario = setting.scenario();
+        var fixed = measured(scenario).or(() -> ofBaseline(scenario));
+        if (fixed.isPresent()) {
+            return level(setting, fixed.get(), ShortageResponse.PROCEED);
+        }
+        // A release that needs more CPU than its reference must not get less load for that.
+        if (trials.against().isPresent() && version == StackVersion.RELEASE) {
+            return last(attemptsAt(scenario, StackVersion.REFERENCE))
+                    .map(reference -> level(setting, reference.fittedPercent(), ShortageResponse.PROCEED))
+                    .orElseGet(() -> level(setting, ExperimentConditions.FULL_RATE, ShortageResponse.AWAIT_REFERENCE));
+        }
+        int percent = last(attemptsAt(scenario, version))
+                .map(own -> own.fittedPercent() / (own.metShortageWith(ShortageResponse.LOWER) ? 2 : 1))
+                .orElseGet(() -> firstGuess(version));
+        return level(
+                setting,
+                percent,
+                percent > ExperimentConditions.LOWEST_FITTED_RATE ? ShortageResponse.LOWER : ShortageResponse.REFUSE);
+    }
+
+    /** The load that the attempt with that setting had. */
+    static LoadLevel sameAs(Setting setting) {
+        return level(setting, setting.conditions().fittedPercent(), ShortageResponse.PROCEED);
+    }
+
+    private static LoadLevel level(Setting setting, int percent, ShortageResponse onShortage) {
+        var ofCatalogue = setting.conditions().stackFile().isEmpty()
+                && setting.buildCommand().isEmpty();
+        return new LoadLevel(percent, onShortage, ofCatalogue);
+    }
+
+    /** The first fault fixes the load for all further attempts, on both versions. */
+    private Optional<Integer> measured(String scenario) {
+        return Stream.of(StackVersion.values())
+                .flatMap(version -> attemptsAt(scenario, version))
+                .filter(attempt -> attempt.injectedAt().isPresent())
+                .map(History::fittedPercent)
+                .findFirst();
+    }
+
+    private Optional<Integer> ofBaseline(String scenario) {
+        return trials.gate()
+                .flatMap(GatePolicy::baseline)
+                .map(baseline -> baseline.scenarios().get(scenario))
+                .map(Baseline.ScenarioBaseline::fittedPercent);
+    }
+
+    /** One step above the previous experiment. A slow host then wastes at most one warm-up, and a brief shortage does not last. */
+    private int firstGuess(StackVersion version) {
+        return last(attempts.apply(version).stream())
+                .map(previous -> Math.min(ExperimentConditions.FULL_RATE, 2 * previous.fittedPercent()))
+                .orElse(ExperimentConditions.FULL_RATE);
+    }
+
+    private Stream<History> attemptsAt(String scenario, StackVersion version) {
+        return attempts.apply(version).stream()
+                .filter(attempt -> attempt.began().setting().scenario().equals(scenario));
+    }
+
+    private static Optional<History> last(Stream<History> attempts) {
+        return attempts.reduce((earlier, later) -> later);
+    }
+}

@@ -1,0 +1,7 @@
+package aeterna.chaos.stack;
+
+/** A component whose leader can be moved back after a failover, so that the same fault hits it again. */
+public interface MovesLeader extends HasRoles {
+    /** Starts a switchover to that pod, which does not lead. */
+    void switchOverTo(String pod);
+}

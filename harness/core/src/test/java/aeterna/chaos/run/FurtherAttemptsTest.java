@@ -1,0 +1,146 @@
+package aeterna.chaos.run;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.fakes.Rig;
+import aeterna.chaos.history.HistoryFile;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.results.Series;
+import aeterna.chaos.report.ExperimentResult;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A script has a letter for each attempt: HELD, BROKEN, excused, unsteady, or HELD by a fault that spared the primary. */
+class FurtherAttemptsTest {
+    @TempDir
+    Path folder;
+
+    private Rig rig;
+    private char outcome;
+    private Recorder recorder;
+
+    @BeforeEach
+    void assemble() {
+        rig = new Rig(folder);
+        rig.repetition = Repetition.of(1, true);
+        rig.observers.add(to -> {
+            recorder = to;
+            return () -> {};
+        });
+        rig.fault.doing(() -> {
+            var now = rig.time.nanos();
+            rig.service.fail(ofSeconds(outcome == 'B' || outcome == 'e' ? 36 : 20));
+            if (outcome == 'e') {
+                recorder.record(new Entry.Stolen(now, now + ofSeconds(30).toNanos(), ofSeconds(15)));
+                recorder.record(new Entry.Saturated(now, now + ofSeconds(30).toNanos()));
+            }
+            if (outcome != 's') {
+                recorder.record(new RunEvent.LeaderHit(now, "db", "db-1", Optional.of(ofSeconds(18))));
+            }
+        });
+    }
+
+    private Series run(String script) {
+        var outcomes = script.chars().iterator();
+        rig.onStep = step -> {
+            if (step.startsWith(Phase.HEAL_LEFTOVERS.label())) {
+                outcome = (char) outcomes.nextInt();
+                rig.steady = new SteadyCheck.Look(outcome != 'u', "1 of 3");
+            }
+        };
+        var result = rig.runner().run(rig.experiment(ofMillis(200)).inject(rig.fault));
+        assertThat(outcomes.hasNext()).as("all attempts were needed").isFalse();
+        var series = new Series(HistoryFile.read(folder.resolve("history.jsonl")));
+        assertThat(result.verdict()).isEqualTo(series.verdict());
+        return series;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "eHH, HELD",
+        "eHeHH, HELD",
+        "eeHHH, HELD",
+        "eHuH, HELD",
+        "esHH, HELD",
+        "eB, BROKEN",
+        "eHB, BROKEN",
+        "eee, VOID",
+        "eHeHe, VOID",
+        "euu, VOID",
+        "esss, VOID"
+    })
+    void heldAttemptsMustOutnumberTheExcusedOnes(String script, Verdict verdict) {
+        assertThat(run(script).verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void otherTrialsDoNotOutweighAMiss() {
+        rig.repetition = Repetition.of(5, true);
+        assertThat(run("HHHHeee").verdict()).isEqualTo(Verdict.VOID);
+    }
+
+    @Test
+    void anExpectedMissNeedsOneAttemptWithoutAnExcuse() {
+        rig.expected = new Expectation(Expectation.Word.BROKEN, "it is slow");
+        assertThat(run("eeeB").asExpected()).isTrue();
+    }
+
+    @Test
+    void aResumedRunKeepsTheMiss() {
+        rig.repetition = Repetition.of(1, false);
+        var earlier = run("e").histories();
+        assertThat(Repetition.toComplete(earlier, 1, false).complete()).isTrue();
+        rig.repetition = Repetition.toComplete(earlier, 1, true);
+        assertThat(run("HH").evidence().count()).isEqualTo("kept in 2 of 3");
+    }
+
+    @Test
+    void theResultListsEveryAttemptWithItsTime() {
+        var series = run("esHH");
+        assertThat(ExperimentResult.of(series).rows())
+                .singleElement()
+                .satisfies(row -> assertThat(row.text().lines())
+                        .containsExactly(
+                                "Attempt 1: VOID (cpu-starved), recovery 35.8 s of 30 s.",
+                                "Attempt 2: HELD, recovery 19.8 s of 30 s. It does not count, because the fault spared the leader of db.",
+                                "Attempt 3: HELD, recovery 19.8 s of 30 s.",
+                                "Attempt 4: HELD, recovery 19.8 s of 30 s."));
+        assertThat(ExperimentResult.of(series.histories().get(0)).rows())
+                .extracting(ExperimentResult.Row::text)
+                .contains("No CPU was idle for 30 s of an outage of 35.8 s.");
+    }
+
+    @Test
+    void onlyALeaderOnAFailedNodeWasHit() {
+        var history = new History(List.of(
+                Histories.began(),
+                new Entry.PodSeen(1, "shop/db-1", "a", 0, "", "node-1", true, false),
+                new Entry.PodSeen(1, "shop/cache-1", "b", 0, "", "node-2", true, false),
+                new Entry.RoleChanged(1, "db", "db-1", "primary", "", Duration.ZERO),
+                new Entry.RoleChanged(1, "cache", "cache-1", "primary", "", Duration.ZERO),
+                new Entry.Injecting(
+                        2, new Injected(BlastRadius.of(List.of(), List.of("node-1"), List.of()), List.of())),
+                new Entry.RoleChanged(7, "db", "db-2", "primary", "replica", Duration.ZERO)));
+        assertThat(HitLeaders.of(history, 9))
+                .containsExactly(new RunEvent.LeaderHit(9, "db", "db-1", Optional.of(Duration.ofNanos(5))));
+    }
+}

@@ -1,0 +1,186 @@
+package aeterna.chaos.session;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.fakes.Rig;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.RunEvent.ShortageResponse;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.report.VerdictConditions;
+import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.run.LoadLevel;
+import aeterna.chaos.run.Repetition;
+import aeterna.chaos.run.Result;
+import aeterna.chaos.run.ResultListener;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.RateCut;
+import aeterna.chaos.workload.Workload;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Properties;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The planner and the runner on a host whose idle CPUs depend on the request rate. */
+class LoadFittingTest {
+    private static final String SCENARIO = "FakeScenario.breaks";
+
+    @TempDir
+    Path folder;
+
+    private Rig rig;
+    private final List<History> release = new ArrayList<>();
+    private final List<History> reference = new ArrayList<>();
+    private OptionalInt rate = OptionalInt.empty();
+    private Optional<GatePolicy> gate = Optional.empty();
+    private Optional<ReferenceRequest> against = Optional.empty();
+    private int running;
+
+    @BeforeEach
+    void assemble() {
+        rig = new Rig(folder);
+        rig.load = () -> next(SCENARIO, StackVersion.RELEASE);
+    }
+
+    private LoadLevel next(String scenario, StackVersion version) {
+        var trials = new TrialRequest(
+                OptionalLong.empty(),
+                2,
+                false,
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                gate,
+                Optional.empty(),
+                against,
+                false,
+                rate);
+        return new LoadPlanner(trials, of -> of == StackVersion.RELEASE ? release : reference)
+                .next(Histories.began(scenario, Trial.ONLY, Expectation.held()).setting(), version);
+    }
+
+    private Workload clients(int percent) {
+        return new Workload() {
+            @Override
+            public Workload.Running start(Timekeeper time, Recorder recorder) {
+                running = percent;
+                return rig.service
+                        .writes(FakeService.client("writer", ofMillis(10_000 / percent)))
+                        .start(time, recorder);
+            }
+
+            @Override
+            public Workload lowered(RateCut cut) {
+                return clients(cut.percent());
+            }
+        };
+    }
+
+    /** The clients use that many of the 1.5 free CPUs at their full rate. */
+    private Result run(double cpus, UnaryOperator<Experiment> change) {
+        rig.observers.add(recorder -> rig.time.every(ofSeconds(1), ofSeconds(1), () -> {
+            var demand = 0.5 + cpus * running / 100;
+            recorder.record(new RunEvent.CpuWaited(
+                    rig.time.nanos() - 1,
+                    rig.time.nanos(),
+                    Map.of(),
+                    Map.of(),
+                    Optional.of(new RunEvent.HostLoad(2, demand, Optional.of(Math.max(0, 2 - demand))))));
+        })::close);
+        return rig.runner()
+                .reportingTo(new ResultListener() {
+                    @Override
+                    public void attempted(History attempt) {
+                        release.add(attempt);
+                    }
+                })
+                .run(change.apply(rig.experiment().under(clients(100)).inject(rig.fault)));
+    }
+
+    private String rates() {
+        return release.stream().map(attempt -> "" + attempt.fittedPercent()).collect(Collectors.joining(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.7, 100 100", "1.2, 100 50 50", "3, 100 50 25 25", "5, 100 50 25 25"})
+    void theRateFallsUntilAFailoverHasRoomAndThenStays(double cpus, String rates) {
+        rig.repetition = Repetition.of(2, false);
+        assertThat(run(cpus, same -> same).verdict()).isEqualTo(Verdict.HELD);
+        assertThat(rates()).isEqualTo(rates);
+        assertThat(release)
+                .filteredOn(attempt -> attempt.injectedAt().isPresent())
+                .hasSize(2);
+    }
+
+    @Test
+    void theResultSaysWhatCouldBeMissedAndTheNextExperimentTriesMore() {
+        assertThat(VerdictConditions.notes(run(3, same -> same).history()))
+                .anySatisfy(note -> assertThat(note).contains("25%", "less than 0.8 s"));
+        assertThat(next("Other.one", StackVersion.RELEASE).percent()).isEqualTo(50);
+    }
+
+    @Test
+    void aHostThatCannotCarryTheLowestLoadGetsNoFault() {
+        var result = run(12, same -> same);
+        assertThat(result.history().judged().reason()).isEqualTo(Reason.OVERLOADED);
+        assertThat(result.because()).contains("lowest useful load", "about 5 CPUs");
+        assertThat(release).allMatch(attempt -> attempt.injectedAt().isEmpty());
+    }
+
+    @Test
+    void theUsersRateIsKeptEvenIfItIsTheDefault() {
+        rate = TrialRequest.rate("100%");
+        assertThat(run(3, same -> same).history().metShortageWith(ShortageResponse.PROCEED))
+                .isTrue();
+        assertThat(rates()).isEqualTo("100");
+    }
+
+    @Test
+    void aLoadThatIsTheSubjectIsKept() {
+        run(3, usual -> usual.surge(rig.service.writes(FakeService.client("surge", ofMillis(100)))));
+        assertThat(rates()).isEqualTo("100");
+    }
+
+    @Test
+    void aHeavierReleaseGetsTheBaselinesRate() {
+        gate = Optional.of(new GatePolicy(Baseline.of(
+                new JudgedTrials("before", SCENARIO).fitted(50).recovered(1).histories())));
+        run(5, same -> same);
+        assertThat(rates()).isEqualTo("50");
+    }
+
+    @Test
+    void onlyTheReferenceLowersTheRateOfAComparison() {
+        against = ReferenceRequest.of("main", Map.of(), List.of(), new Properties());
+        rig.repetition = Repetition.of(1, true);
+        assertThat(run(5, same -> same).verdict()).isEqualTo(Verdict.VOID);
+        assertThat(rates()).isEqualTo("100");
+        assertThat(next(SCENARIO, StackVersion.REFERENCE)).isEqualTo(new LoadLevel(100, ShortageResponse.LOWER, true));
+        reference.addAll(
+                new JudgedTrials("now", SCENARIO).fitted(50).recovered(1).histories());
+        assertThat(next(SCENARIO, StackVersion.RELEASE)).isEqualTo(new LoadLevel(50, ShortageResponse.PROCEED, true));
+    }
+}

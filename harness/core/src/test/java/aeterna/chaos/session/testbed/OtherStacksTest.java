@@ -1,0 +1,29 @@
+package aeterna.chaos.session.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.fakes.FakeCluster;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class OtherStacksTest {
+    @Test
+    void onlyOtherStacksWithPodsAreNamed() {
+        var cluster = new FakeCluster();
+        for (var namespace : List.of("shop", "blog", "kube-system")) {
+            cluster.pods.put(
+                    namespace,
+                    new PodStatus(
+                            namespace, "web", "node-1", "Running", true, false, namespace, 0, "", Map.of(), "", ""));
+        }
+        for (var namespace : List.of("shop", "blog", "empty")) {
+            cluster.annotations.put("namespace " + namespace, Map.of("aeterna.chaos/profile", namespace));
+        }
+
+        assertThat(OtherStacks.notice(cluster, List.of("shop")).orElseThrow())
+                .contains("`./chaos kubectl delete namespace blog`");
+        assertThat(OtherStacks.notice(cluster, List.of("shop", "blog"))).isEmpty();
+    }
+}
