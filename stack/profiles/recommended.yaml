@@ -30,7 +30,7 @@ postgres:
   operatorLeaseSeconds: 6     # s; how long the standby operator waits for the leader; shorter than node failure detection
   operatorRenewSeconds: 4     # s; must be less than the lease
   operatorCpu: "1"            # a failover takes seconds of CPU time; the default limit of 100m stretches that to tens of seconds
-  operatorCpuRequest: 400m    # its share of a busy node; with the default of 100m, clients that reconnect delay the failover that they wait for
+  operatorCpuRequest: 250m    # its share of a busy node; with the default of 100m, clients that reconnect delay the failover that they wait for
   operatorTcpRetries: 3       # a request to an unreachable node fails after 3 s instead of 30 s; kubelets must allow net.ipv4.tcp_retries2
   operatorDnsTimeout: 1       # s; the operator retries the lookup in time to reach its plugin
   standbyTcpTimeout: 3000     # ms; a standby pings at half of walReceiverTimeout and drops an unreachable primary after this time; promotion waits for it
@@ -119,7 +119,7 @@ backup:
   switchEvery: 60             # s; WAL is archived at least this often while there are writes: the archive's RPO
   ioTimeout: 10               # s without a response from the object store before an upload is retried; the default of 60 s would delay a stopping primary
   fetchPatience: 2            # s; the same timeout for a standby's archive queries, which delay its promotion
-  pluginCpu: 200m             # the operator waits for the plugin in each step of a failover, so it needs a share of a busy node
+  pluginCpu: 100m             # the operator waits for the plugin in each step of a failover, so it needs a share of a busy node
   pluginReplicas: 2           # the operator cannot fail over without the plugin, and a single replica could fail with the primary's node
 
 # Known issues, by kind, object and number of zones, each with a reason. `./chaos up` lists them and fails on any other issue.

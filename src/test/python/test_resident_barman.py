@@ -106,7 +106,7 @@ class ResidentBarmanTest(unittest.TestCase):
             time.sleep(0.01)
         self.assertFalse(is_running(pid))
 
-    def test_only_a_segment_that_was_just_streamed_is_withheld(self) -> None:
+    def test_only_a_streamed_segment_or_a_known_history_is_withheld(self) -> None:
         self.install("print('restored')")
         streamed, old, missing = (f"00000001000000000000000{number}" for number in "ABC")
         for name in (streamed, old, "00000002.history"):
@@ -118,7 +118,8 @@ class ResidentBarmanTest(unittest.TestCase):
             ("00000002" + old[8:], "RECOVERYXLOG", (0, b"restored\n")),
             (old, "RECOVERYXLOG", (0, b"restored\n")),
             (missing, "RECOVERYXLOG", (0, b"restored\n")),
-            ("00000002.history", "RECOVERYHISTORY", (0, b"restored\n")),
+            ("00000002.history", "RECOVERYHISTORY", (1, b"")),
+            ("00000003.history", "RECOVERYHISTORY", (0, b"restored\n")),
             (streamed, streamed, (0, b"restored\n")),  # pg_rewind
         ):
             with self.subTest(name=name, destination=destination):

@@ -55,6 +55,12 @@ def is_recent(path: str) -> bool:
         return False
 
 
+def has_history(file: str, destination: str) -> bool:
+    """Whether PostgreSQL asks for a timeline's history that it already has. Such a file never changes, and it then reads its own."""
+    directory, name = os.path.split(destination)
+    return name == "RECOVERYHISTORY" and os.path.isfile(os.path.join(directory, file))
+
+
 def find_real_command(name: str) -> str | None:
     for directory in os.get_exec_path():
         path = os.path.join(directory, name)
@@ -158,8 +164,8 @@ def wait(connection: socket.socket, worker: int) -> int:
 
 def main() -> None:
     name = os.path.basename(sys.argv[0])
-    if name == "barman-cloud-wal-restore" and len(sys.argv) > 2 and was_just_streaming(*sys.argv[-2:]):
-        print(f"{name}: {sys.argv[-2]} is left to streaming replication", file=sys.stderr)
+    if name == "barman-cloud-wal-restore" and len(sys.argv) > 2 and (was_just_streaming(*sys.argv[-2:]) or has_history(*sys.argv[-2:])):
+        print(f"{name}: {sys.argv[-2]} is left to pg_wal or streaming replication", file=sys.stderr)
         sys.exit(WAL_NOT_FOUND)
     script = find_real_command(name)
     if script is None:

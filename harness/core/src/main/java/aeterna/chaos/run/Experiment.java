@@ -140,7 +140,7 @@ public final class Experiment {
 
     /** False if the user set all rates, or the promises need them. A surge is the experiment's subject. */
     boolean canLower(LoadLevel load) {
-        return surge.isEmpty()
+        return !hasSurge()
                 && !safetyOnly()
                 && !workload()
                         .lowered(cut(ExperimentConditions.LOWEST_FITTED_RATE, load))
@@ -304,6 +304,10 @@ public final class Experiment {
 
     Workload workload() {
         return Workload.together(workloads.toArray(Workload[]::new));
+    }
+
+    boolean hasSurge() {
+        return !surge.isEmpty();
     }
 
     Workload surging() {

@@ -15,4 +15,9 @@ public record LoadLevel(int percent, ShortageResponse onShortage, boolean declar
     /** The experiment's own load, on any host. */
     public static final LoadLevel UNCHANGED =
             new LoadLevel(ExperimentConditions.FULL_RATE, ShortageResponse.PROCEED, false);
+
+    /** Whether a shortage can still lead to lower rates. */
+    boolean mayFall() {
+        return onShortage == ShortageResponse.LOWER || onShortage == ShortageResponse.AWAIT_REFERENCE;
+    }
 }

@@ -4,6 +4,7 @@ import aeterna.chaos.check.ServedTime;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ public final class PreviousExperiment {
     private Set<Client> served = Set.of();
     private long observedUntil;
     private boolean waitedInVain;
+    private boolean hadSpareCpu;
 
     /** Another version of the stack needs its own baseline. */
     public synchronized void forgetClients() {
@@ -29,7 +31,13 @@ public final class PreviousExperiment {
         return waitedInVain;
     }
 
+    /** Whether there was one, and the host had CPU to spare before its fault. */
+    synchronized boolean hadSpareCpu() {
+        return hadSpareCpu;
+    }
+
     synchronized void ended(History history) {
+        hadSpareCpu = history.first(RunEvent.CpuShortage.class).isEmpty();
         served = history.judged().verdict() == Verdict.HELD
                 ? ServedTime.of(history).stream()
                         .filter(ServedTime::hasBaseline)

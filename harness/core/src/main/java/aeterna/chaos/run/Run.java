@@ -41,6 +41,9 @@ final class Run {
     /** The interval while the fault is in place. No promise uses these polls, and the failover needs the CPU. */
     private static final Duration WHILE_HELD = Duration.ofSeconds(10);
 
+    /** The longest wait for the host between choosing the targets and the injection. */
+    private static final Duration AFTER_PREPARATION = Duration.ofSeconds(3);
+
     private final Experiment experiment;
     private final Testbed testbed;
     private final Timekeeper time;
@@ -235,6 +238,12 @@ final class Run {
         fault.verifyIdentity();
         var hit = injection.prepare().hit();
         notes.tryTo("observer", RunRecorder.LOOK, () -> watches.forEach(watch -> watch.beforeFault(hit)));
+        // Following the logs of whole nodes saturates the host for a moment. Requests that this delays would count
+        // towards the outage.
+        if (!hit.nodes().isEmpty()) {
+            var prepared = time.nanos();
+            guard.until(AFTER_PREPARATION, () -> SpareCpu.calmAfter(notes.history(), prepared));
+        }
         guard.watchTestbed();
         early.begin();
         injection.inject();

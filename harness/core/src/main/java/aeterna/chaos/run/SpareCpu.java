@@ -16,7 +16,10 @@ import org.apache.commons.lang3.ObjectUtils;
 /** Reads from a history whether the host had CPU to spare. */
 final class SpareCpu {
     /** The idle CPUs that a failover needs. */
-    private static final double NEEDED = 0.7;
+    static final double NEEDED = 0.7;
+
+    /** What it needs if timers leave it little of the promised time. */
+    static final double NEEDED_IN_A_HURRY = 1;
 
     /** With fewer idle CPUs, the host does not even carry the load. */
     private static final double SATURATED = 0.1;
@@ -30,7 +33,7 @@ final class SpareCpu {
     private SpareCpu() {}
 
     /** The shortage in the last seconds; empty if a failover has enough CPU, or the host is not measured. */
-    static Optional<RunEvent.CpuShortage> shortage(History history, long now, ShortageResponse planned) {
+    static Optional<RunEvent.CpuShortage> shortage(History history, long now, double wanted, ShortageResponse planned) {
         var loads = history.all(RunEvent.CpuWaited.class)
                 .filter(sample -> sample.at() > now - RECENT.toNanos())
                 .flatMap(sample -> sample.host().stream())
@@ -40,14 +43,23 @@ final class SpareCpu {
             return Optional.empty();
         }
         var idle = median(loads, load -> load.idle().orElseThrow());
-        if (idle >= NEEDED) {
+        if (idle >= wanted) {
             return Optional.empty();
         }
         var cpus = loads.get(0).cpus();
-        var needed = Math.max(cpus + 1, (int) Math.ceil(median(loads, RunEvent.HostLoad::demand) + NEEDED));
+        var needed = Math.max(cpus + 1, (int) Math.ceil(median(loads, RunEvent.HostLoad::demand) + wanted));
         // A host that carries the lowest load can still show that a promise is kept.
         var response = planned == ShortageResponse.REFUSE && idle >= SATURATED ? ShortageResponse.PROCEED : planned;
         return Optional.of(new RunEvent.CpuShortage(now, cpus, idle, needed, response));
+    }
+
+    /** Whether the host has had idle CPU time in a whole sample since that moment, or is not measured. */
+    static boolean calmAfter(History history, long moment) {
+        return history.last(RunEvent.CpuWaited.class)
+                .flatMap(sample -> sample.host()
+                        .flatMap(RunEvent.HostLoad::idle)
+                        .map(idle -> sample.began() >= moment && idle >= SATURATED))
+                .orElse(true);
     }
 
     private static double median(List<RunEvent.HostLoad> loads, ToDoubleFunction<RunEvent.HostLoad> value) {

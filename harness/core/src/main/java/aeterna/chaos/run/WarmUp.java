@@ -6,6 +6,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
@@ -29,6 +30,12 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
     /** The timeout for spare CPU. It outlasts the start of the clients, which would otherwise lower their rates. */
     private static final Duration START_UP = Duration.ofSeconds(20);
 
+    /** The same if the load is fixed and the shortage is new. Waiting costs less than the further attempts after a starved one. */
+    private static final Duration PASSING_SHORTAGE = Duration.ofMinutes(2);
+
+    /** Timers that take this share of a limit leave a failover little time. */
+    private static final double TIGHT_FLOOR = 0.4;
+
     /** An overload has ended after this long without a report of it. */
     private static final Duration RESTED = Duration.ofSeconds(2);
 
@@ -47,7 +54,12 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
             guard.until(baseline.minus(time.since(started)), () -> false);
         }
         requirePreconditions();
-        guard.until(timeout(START_UP), () -> shortage().isEmpty());
+        // A surge must not have its effect before the fault.
+        if (!experiment.hasSurge()) {
+            guard.until(
+                    timeout(!load.mayFall() && previous.hadSpareCpu() ? PASSING_SHORTAGE : START_UP),
+                    () -> shortage().isEmpty());
+        }
         requireSpareCpu();
         awaitCalm(started, previous);
         // Errors that are there before the fault would be charged to it.
@@ -61,7 +73,20 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
     }
 
     private Optional<RunEvent.CpuShortage> shortage() {
-        return SpareCpu.shortage(notes.history(), time.nanos(), load.onShortage());
+        return SpareCpu.shortage(notes.history(), time.nanos(), wantedCpus(), load.onShortage());
+    }
+
+    /** The higher demand only lowers the load. It never makes a host count as overloaded. */
+    private double wantedCpus() {
+        var floor = notes.history()
+                .first(Entry.FloorComputed.class)
+                .map(computed -> computed.floor().total())
+                .orElse(Duration.ZERO);
+        var tight = experiment.promises().stream()
+                .filter(Promise::limitsOutages)
+                .flatMap(promise -> promise.limit().stream())
+                .anyMatch(limit -> floor.compareTo(limit) < 0 && floor.toMillis() >= TIGHT_FLOOR * limit.toMillis());
+        return tight && load.mayFall() ? SpareCpu.NEEDED_IN_A_HURRY : SpareCpu.NEEDED;
     }
 
     /** Decided before the injection, so that the load cannot depend on the outcome. */

@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.BlastRadius;
@@ -13,6 +14,7 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
@@ -90,6 +92,17 @@ class FurtherAttemptsTest {
     })
     void heldAttemptsMustOutnumberTheExcusedOnes(String script, Verdict verdict) {
         assertThat(run(script).verdict()).isEqualTo(verdict);
+    }
+
+    @Test
+    void unreadDataIsNotOutweighed() {
+        var trials = new JudgedTrials("run", "A.a");
+        trials.trial(
+                trials.recovery(40_000).voidedBy(Reason.CPU_STARVED, "starved"), JudgedTrials.dataLoss(Verdict.VOID));
+        assertThat(rig.repetition.repeats(trials.histories())).isFalse();
+        assertThat(rig.repetition.repeats(
+                        new JudgedTrials("run", "A.a").starved().histories()))
+                .isTrue();
     }
 
     @Test

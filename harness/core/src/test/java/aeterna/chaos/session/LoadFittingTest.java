@@ -10,8 +10,11 @@ import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
@@ -58,6 +61,7 @@ class LoadFittingTest {
     private Optional<GatePolicy> gate = Optional.empty();
     private Optional<ReferenceRequest> against = Optional.empty();
     private int running;
+    private long busyUntil;
 
     @BeforeEach
     void assemble() {
@@ -102,7 +106,7 @@ class LoadFittingTest {
     /** The clients use that many of the 1.5 free CPUs at their full rate. */
     private Result run(double cpus, UnaryOperator<Experiment> change) {
         rig.observers.add(recorder -> rig.time.every(ofSeconds(1), ofSeconds(1), () -> {
-            var demand = 0.5 + cpus * running / 100;
+            var demand = (rig.time.nanos() < busyUntil ? 2 : 0.5) + cpus * running / 100;
             recorder.record(new RunEvent.CpuWaited(
                     rig.time.nanos() - 1,
                     rig.time.nanos(),
@@ -156,6 +160,30 @@ class LoadFittingTest {
         assertThat(run(3, same -> same).history().metShortageWith(ShortageResponse.PROCEED))
                 .isTrue();
         assertThat(rates()).isEqualTo("100");
+    }
+
+    @Test
+    void aFailoverWhoseTimersLeaveLittleTimeGetsMoreCpu() {
+        rig.observers.add(recorder -> {
+            recorder.record(new Entry.FloorComputed(
+                    rig.time.nanos(), new Floor(List.of(new Floor.Part("lease", ofSeconds(15))))));
+            return () -> {};
+        });
+        run(0.7, same -> same);
+        assertThat(rates()).isEqualTo("100 50");
+    }
+
+    @Test
+    void aFixedLoadWaitsForANewShortageToPass() {
+        rig.repetition = Repetition.of(2, false);
+        rig.onStep = step -> {
+            if (!release.isEmpty() && step.startsWith(Phase.WARM_UP.label())) {
+                busyUntil = rig.time.nanos() + ofSeconds(60).toNanos();
+            }
+        };
+        run(0.7, same -> same);
+        assertThat(release.get(1).injectedAt().orElseThrow()).isGreaterThan(busyUntil);
+        assertThat(rates()).isEqualTo("100 100");
     }
 
     @Test

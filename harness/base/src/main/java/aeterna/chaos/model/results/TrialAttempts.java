@@ -24,19 +24,26 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
     /** A failover that takes less than this part of a limit hardly contributes to missing it. */
     private static final int MINOR_FAILOVER = 5;
 
+    /** Earlier formats do not record the leaders that a fault hit. */
+    private static final int FIRST_FORMAT = 8;
+
     public TrialAttempts {
         attempts = attempts.stream().filter(attempt -> !attempt.repeatable()).toList();
     }
 
     /** The attempts that would have met the expectation, but for a miss that the host may explain. */
     public List<History> excused() {
-        return attempts.stream()
-                .filter(attempt -> expected.match(attempt) == Expectation.Match.UNPROVEN
-                        && attempt.all(Finding.class).anyMatch(Finding::starved)
-                        && attempt.all(Finding.class)
-                                .filter(finding -> finding.verdict() == Verdict.VOID && finding.missed())
-                                .allMatch(Finding::starved))
-                .toList();
+        return attempts.stream().filter(this::isExcused).toList();
+    }
+
+    /** No later attempt can show that this one's unread data was safe, or excuse a miss that has another cause. */
+    private boolean isExcused(History attempt) {
+        return attempt.began().format() >= FIRST_FORMAT
+                && expected.match(attempt) == Expectation.Match.UNPROVEN
+                && starved(attempt).findAny().isPresent()
+                && attempt.all(Finding.class)
+                        .filter(finding -> finding.verdict() == Verdict.VOID && (finding.missed() || finding.safety()))
+                        .allMatch(Finding::starved);
     }
 
     /** Whether the other attempts have decided the trial in place of the excused ones. */
