@@ -64,9 +64,9 @@ final class EvidenceMutants {
                         unproven(Reason.CPU_STARVED),
                         s -> s.busy(0, 40, 0.5).store().refuses(between(0, 40))),
                 defect(
-                        "late on a starved machine, in time if repeated",
+                        "late on a starved machine in every other attempt",
                         unproven(Reason.CPU_STARVED),
-                        s -> s.busy(0, 40, 1).store().refuses(between(0, s.attempt() == 1 ? 40 : 25))),
+                        s -> s.busy(0, 40, 1).store().refuses(between(0, s.attempt() % 2 == 1 ? 40 : 25))),
                 defect("late while the witness fails, in time if repeated", unproven(Reason.FAULT_MISSED), s -> {
                     s.hold(Hold.untilServed())
                             .fault()

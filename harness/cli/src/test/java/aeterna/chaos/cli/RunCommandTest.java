@@ -240,8 +240,14 @@ class RunCommandTest {
     @Test
     void anOptionOfTheGateImpliesItAndDemandsTheBaseline() {
         assertThat(request("--gate").trials().gate().orElseThrow().requested()).isFalse();
-        assertThat(request("--margin=20").trials().gate().orElseThrow().requested())
+        assertThat(request("--baseline="
+                                + Path.of(System.getProperty("chaos.home"), "src/test/released/9f2acc17/baseline.json"))
+                        .trials()
+                        .gate()
+                        .orElseThrow()
+                        .requested())
                 .isTrue();
+        assertThatThrownBy(() -> request("--margin=20")).hasMessageContaining("there is no baseline");
         assertThatThrownBy(() -> request("--baseline=none.json")).hasMessageContaining("there is no baseline");
         assertThat(request("--no-baseline").trials().gate().orElseThrow().baseline())
                 .isEmpty();

@@ -183,6 +183,9 @@ class HistoryFileTest {
                 .add(new LedgerEvent.Delivered(10, "jobs", "c-1", 2, 7, true, false))
                 .add(new LedgerEvent.QueueDrained(10, "jobs"))
                 .add(new LedgerEvent.WritesFound(10, 3))
+                .add(new RunEvent.CpuShortage(10, 2, 0.3, 3, RunEvent.ShortageResponse.LOWER))
+                .add(new RunEvent.OutageSaturated(10, seconds, seconds))
+                .add(new RunEvent.LeaderHit(10, "postgres", "postgres-1", Optional.of(seconds)))
                 .add(new LedgerEvent.ClientNoticed(10, "user", LedgerEvent.Notice.SESSION_ENDED, "logged in again"))
                 .add(new LedgerEvent.AnsweredLate(10, "c", "c-1", Op.Outcome.OK, "db-1", 1))
                 .add(new LedgerEvent.OldKeysRead(

@@ -69,7 +69,7 @@ class SummaryTest {
                  "verdict": "HELD", "because": "one", "id": "singlePrimary", "reason": "none", "remarks": []}],
                "ledger": {"acknowledged": 2, "unknown": 1, "lost": 1, "stale": 1},
                "trials": [
-                {"trial": 1, "attempt": 1, "seed": 7, "verdict": "BROKEN", "repeated": false, "because": "too late",
+                {"trial": 1, "attempt": 1, "seed": 7, "verdict": "BROKEN", "repeated": false, "outweighed": false, "because": "too late",
                  "measured_ms": {"served again within 30 s": 47300}, "reason": "late", "service": null}],
                "spread": {}, "stages": [],
               "evidence": {"kept": 0, "counted": 1, "failure_rate_at_most": 1.0,
@@ -77,7 +77,8 @@ class SummaryTest {
               "reason": "late", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
-                "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100},
+                "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100,
+                "fitted_percent": 100},
                "symptom": "Promise 'recovery time at most 30 s': w was served again after 47.3 s.",
                "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": [], "limits_reached": []},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
@@ -88,7 +89,7 @@ class SummaryTest {
                  "verdict": "VOID", "because": "not evaluated", "id": "recoveryTime", "reason": "no-evidence", "remarks": []}],
                "ledger": {"acknowledged": 0, "unknown": 0, "lost": 0, "stale": 0},
                "trials": [
-                {"trial": 1, "attempt": 1, "seed": 7, "verdict": "VOID", "repeated": false,
+                {"trial": 1, "attempt": 1, "seed": 7, "verdict": "VOID", "repeated": false, "outweighed": false,
                  "because": "the history ends before the verdict, in the phase: none", \
                   "measured_ms": {}, "reason": "none", "service": null}],
                "spread": {}, "stages": [],
@@ -96,7 +97,8 @@ class SummaryTest {
               "reason": "none", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
-                "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100},
+                "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100,
+                "fitted_percent": 100},
                "symptom": "The history ends before the verdict, in the phase: none.",
                "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": [], "limits_reached": []}]}
             """));

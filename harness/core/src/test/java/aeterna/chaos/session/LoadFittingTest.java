@@ -4,15 +4,14 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
@@ -164,12 +163,8 @@ class LoadFittingTest {
 
     @Test
     void aFailoverWhoseTimersLeaveLittleTimeGetsMoreCpu() {
-        rig.observers.add(recorder -> {
-            recorder.record(new Entry.FloorComputed(
-                    rig.time.nanos(), new Floor(List.of(new Floor.Part("lease", ofSeconds(15))))));
-            return () -> {};
-        });
-        run(0.7, same -> same);
+        // The fault's timers take 6 s.
+        run(0.7, usual -> usual.alsoPromise(Promises.servedAgainWithin(ofSeconds(15))));
         assertThat(rates()).isEqualTo("100 50");
     }
 

@@ -218,7 +218,8 @@ class ServiceReportTest {
         assertThat(scenario.get("conditions")).isEqualTo(json.readTree("""
             {"node_timers": "tuned", "stock_detection_adds_ms": 40000, "stock_eviction_adds_ms": 320000, "flavours": {"web": "offline"},
              "images": {}, "substitutes": ["node image"], "adaptations": ["StorageClass gp3"], "deployed": [], "left_out": [],
-             "stack_file": "shop/stack.yaml", "context": null, "notes": ["%s", "%s"], "host": null, "release": null, "rate_percent": 100}
+             "stack_file": "shop/stack.yaml", "context": null, "notes": ["%s", "%s"], "host": null, "release": null, "rate_percent": 100,
+                "fitted_percent": 100}
             """.formatted(TIMERS, CAVEAT)));
         assertThat(scenario.get("promises").findValuesAsString("id")).containsExactly("healthyAtEnd", "recoveryTime");
         assertThat(scenario.get("promises").findValuesAsString("reason")).containsExactly("unhealthy", "no-evidence");
