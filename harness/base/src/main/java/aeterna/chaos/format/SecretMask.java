@@ -8,10 +8,13 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Masks the values that it has been given, and all {@link CredentialForms}. It never forgets a value. Thread-safe. */
@@ -30,6 +33,11 @@ public final class SecretMask {
 
     private static final Pattern PUBLIC_KEY = Pattern.compile(
             "(?i)(.*[_.-]|pg|db)?(user|(user|host|db)?name|host|port|database|namespace|region|bucket)");
+
+    private static final Pattern ESCAPED_BY_GO = Pattern.compile("[<>&]");
+
+    /** Python and PHP escape these in JSON. */
+    private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
 
     private final Set<String> values = ConcurrentHashMap.newKeySet();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
@@ -60,13 +68,40 @@ public final class SecretMask {
 
     private void hide(String value) {
         if (value.length() >= SHORTEST && !value.matches("(?i)true|false|null|none")) {
-            var json = JsonMapper.shared().writeValueAsString(value);
-            values.addAll(List.of(
-                    value,
-                    json.substring(1, json.length() - 1),
-                    URLEncoder.encode(value, StandardCharsets.UTF_8),
-                    Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+            spellings(value).forEach(values::add);
         }
+    }
+
+    private static Stream<String> spellings(String value) {
+        var quoted = JsonMapper.shared().writeValueAsString(value);
+        var json = quoted.substring(1, quoted.length() - 1);
+        var form = URLEncoder.encode(value, StandardCharsets.UTF_8);
+        var ascii = escaped(json, NOT_ASCII);
+        return Stream.concat(
+                Stream.of(
+                        value,
+                        json,
+                        escaped(json, ESCAPED_BY_GO),
+                        ascii,
+                        ascii.replace("/", "\\/"),
+                        form,
+                        form.replace("+", "%20"),
+                        base64(value)),
+                // In basic authentication, a user name of any length precedes the password.
+                Stream.of(base64(":" + value).substring(2), base64("::" + value).substring(3)));
+    }
+
+    private static String escaped(String json, Pattern characters) {
+        return characters
+                .matcher(json)
+                .replaceAll(found -> found.group()
+                        .chars()
+                        .mapToObj(unit -> "\\\\u" + HexFormat.of().toHexDigits((char) unit))
+                        .collect(Collectors.joining()));
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The text without credentials, and without the colour codes that could hide one. */

@@ -105,7 +105,26 @@ public sealed interface LedgerEvent extends Entry {
         /** The server rejected a session. */
         SESSION_ENDED,
         /** An answer lacks what all answers had before the fault. The text shows both. */
-        ANSWER_CHANGED
+        ANSWER_CHANGED,
+        /** This and the following kinds are new in format 8. */
+        FIELDS_NOT_COMPARED,
+        IDS_REUSED,
+        /** A login that was sent only to measure it. */
+        LOGIN_SUCCEEDED,
+        LOGIN_FAILED,
+        LOGIN_RATE_LIMITED,
+        /** The text is a token or a cookie. It goes to the mask, and is never stored. */
+        CREDENTIAL;
+
+        /** Whether it is the result of a measured login. */
+        public boolean isLogin() {
+            return this == LOGIN_SUCCEEDED || this == LOGIN_FAILED || this == LOGIN_RATE_LIMITED;
+        }
+
+        /** Whether it belongs beside the verdict. */
+        public boolean qualifiesVerdict() {
+            return this == SESSION_ENDED || this == FIELDS_NOT_COMPARED || this == IDS_REUSED;
+        }
     }
 
     /** How far the read-back of a replica has come. */

@@ -1,9 +1,11 @@
 package aeterna.chaos.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.manifest.HelmTemplate;
 import aeterna.chaos.model.Problem;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,5 +90,16 @@ class SecretMaskTest {
                         new IllegalStateException("tulip")));
         assertThat(masked).hasMessage("key \"[redacted]\" has no value").hasNoCause();
         assertThat(masked.remedy()).isEqualTo("Run --set host=shop,db.auth=[redacted],[redacted]");
+    }
+
+    @Test
+    void theEncodingsOfClientsAndLoggersAreMasked() {
+        mask.add("password", "a&b/c dé-7");
+        assertThat(mask.of("a%26b%2Fc%20d%C3%A9-7 a\\u0026b/c dé-7 a&b\\/c d\\u00e9-7 "))
+                .isEqualTo("[redacted] ".repeat(3));
+        for (var user : List.of("a", "ad", "ada")) {
+            assertThat(mask.of(Base64.getEncoder().encodeToString((user + ":a&b/c dé-7").getBytes(UTF_8))))
+                    .matches(".{3,6}\\[redacted]");
+        }
     }
 }

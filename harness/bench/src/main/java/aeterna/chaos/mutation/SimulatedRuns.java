@@ -83,6 +83,11 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
     public History withFault(Experiment experiment, Timekeeper time, Runnable atFault) throws IOException {
         var file = directory.resolve("history.jsonl");
         Files.deleteIfExists(file);
+        return withFault(experiment, time, atFault, HistoryFile.open(file));
+    }
+
+    /** The same with any history file. */
+    public History withFault(Experiment experiment, Timekeeper time, Runnable atFault, HistoryFile histories) {
         var fault = new SimulatedFault(time);
         fault.atInjection(atFault);
         return run(
@@ -91,7 +96,7 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
                 time,
                 Trial.ONLY,
                 Expectation.held(),
-                HistoryFile.open(file));
+                histories);
     }
 
     /** Runs one attempt. */

@@ -26,6 +26,7 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
     @Override
     public Finding judge(History history) {
         return failingClient(history)
+                .or(() -> LoginOutages.failingAtEnd(history).filter(any -> clients))
                 .or(() -> failingCheck(history))
                 .map(because -> Finding.of(this, Verdict.BROKEN, because).withReason(Reason.UNHEALTHY))
                 .orElseGet(

@@ -43,7 +43,8 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
         var requests =
                 ClientCoverage.gap(this, history, client -> true).orElseGet(() -> measure(history, healed.getAsLong()));
         return requests.verdict() == Verdict.HELD
-                ? MessageWait.beyondLimit(this, history, healed.getAsLong()).orElse(requests)
+                ? MessageWait.beyondLimit(this, history, healed.getAsLong())
+                        .orElseGet(() -> LoginOutages.limit(this, requests, history, healed.getAsLong()))
                 : requests;
     }
 

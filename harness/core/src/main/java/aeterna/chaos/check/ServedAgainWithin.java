@@ -65,7 +65,14 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
     @Override
     public Finding judge(History history) {
         return ClientCoverage.gap(this, history, this::concerns)
-                .orElseGet(() -> withConsumers(measure(history), history));
+                .orElseGet(() -> withLogins(withConsumers(measure(history), history), history));
+    }
+
+    private Finding withLogins(Finding requests, History history) {
+        return only.isPresent()
+                ? requests
+                : LoginOutages.limit(
+                        this, requests, history, history.injectedAt().orElseThrow());
     }
 
     private Finding withConsumers(Finding requests, History history) {

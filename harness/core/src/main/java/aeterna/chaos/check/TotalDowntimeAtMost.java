@@ -18,7 +18,9 @@ record TotalDowntimeAtMost(Duration within) implements OutagePromise {
 
     @Override
     public Finding judge(History history) {
-        return ClientCoverage.gap(this, history, client -> true).orElseGet(() -> measure(history));
+        return ClientCoverage.gap(this, history, client -> true)
+                .orElseGet(() -> LoginOutages.limit(
+                        this, measure(history), history, history.injectedAt().orElseThrow()));
     }
 
     private Finding measure(History history) {

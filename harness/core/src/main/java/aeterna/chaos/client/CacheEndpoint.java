@@ -91,6 +91,10 @@ public class CacheEndpoint implements CustomEndpoint {
         return login;
     }
 
+    protected boolean reconnectsOnError() {
+        return false;
+    }
+
     /** The TLS for {@link #server}. */
     protected TlsSockets tlsForServer(TlsSockets configured) {
         return configured;
@@ -312,7 +316,7 @@ public class CacheEndpoint implements CustomEndpoint {
         private final IdleConnections<Connection> idle;
 
         CacheSession(Op.Connection connection) {
-            idle = new IdleConnections<>(connection);
+            idle = new IdleConnections<>(connection, reconnectsOnError());
         }
 
         @Override
@@ -348,14 +352,14 @@ public class CacheEndpoint implements CustomEndpoint {
                 var value = answer.get();
                 var unconfirmed = writes ? unconfirmed(cache) : Optional.<Reply>empty();
                 if (unconfirmed.isPresent()) {
-                    IdleConnections.discard(cache);
+                    idle.releaseAfterError(cache, cache.isBroken());
                     return unconfirmed.get();
                 }
                 var reply = acknowledged(origin);
                 idle.release(cache);
                 return writes ? reply : reply.withValue(key, value);
             } catch (JedisDataException refused) {
-                IdleConnections.discard(cache);
+                idle.releaseAfterError(cache, cache.isBroken());
                 return refused(refused);
             } catch (JedisException broken) {
                 IdleConnections.discard(cache);

@@ -47,6 +47,18 @@ public final class ClientKeys {
                     "`true` consents to writes that can stop the database's replication in an existing cluster.")
             .withDefault("false");
 
+    public static final Key<Boolean> UNCHECKED_WRITES = Key.optional(
+                    "uncheckedWrites",
+                    ValueType.flag(),
+                    "`true` consents to continuous writes in an existing cluster, for a client that is not under `noDataLoss`.")
+            .withDefault("false");
+
+    public static final Key<Boolean> RECONNECT_ON_ERROR = Key.optional(
+                    "reconnectOnError",
+                    ValueType.flag(),
+                    "`true` closes a reused connection after any [error reply](#reused-connections). Set it only if your library does so.")
+            .withDefault("false");
+
     public static final Key<String> CA = Key.optional(
             "ca", SECRET_NAME, "The Secret with the certificates to trust instead of Java's default trust store.");
     public static final Key<String> CA_KEY = secretKey("caKey", "those certificates", "ca.crt");

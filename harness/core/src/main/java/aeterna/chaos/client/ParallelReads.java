@@ -7,9 +7,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads keys back with one request for each. */
@@ -61,31 +63,38 @@ public final class ParallelReads {
             return thread;
         });
         var failure = new AtomicReference<IOException>();
-        var free = new Semaphore(0);
-        var slots = 0;
-        var silence = Math.min(LONGEST_SILENCE.toMillis(), RAMP.toMillis() / concurrency);
-        try {
-            for (var key : keys) {
-                if (slots >= concurrency) {
-                    free.acquire();
-                } else if (slots == 0 || !free.tryAcquire(silence, TimeUnit.MILLISECONDS)) {
-                    slots++;
-                }
-                threads.execute(() -> {
+        var open = new ConcurrentLinkedQueue<>(keys);
+        var answered = new AtomicBoolean();
+        var finished = new Semaphore(0);
+        Runnable worker = () -> {
+            try {
+                for (var key = open.poll(); key != null; key = open.poll()) {
                     try {
                         read.of(key);
                     } catch (IOException | RuntimeException unread) {
                         failure.compareAndSet(null, new IOException(unread.getMessage(), unread));
-                    } finally {
-                        free.release();
                     }
-                });
+                    answered.set(true);
+                }
+            } finally {
+                finished.release();
             }
-            free.acquire(slots);
+        };
+        var silence = Math.min(LONGEST_SILENCE.toMillis(), RAMP.toMillis() / concurrency);
+        try {
+            var workers = 0;
+            do {
+                if (!answered.getAndSet(false) && workers < concurrency) {
+                    threads.execute(worker);
+                    workers++;
+                }
+            } while (!finished.tryAcquire(silence, TimeUnit.MILLISECONDS));
+            finished.acquire(workers - 1);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the read-back was interrupted");
         } finally {
+            open.clear();
             threads.shutdown();
         }
         if (failure.get() != null) {

@@ -49,6 +49,7 @@ public class SqlEndpoint implements CustomEndpoint {
     private final String url;
     private final Login login;
     private final boolean writable;
+    private final boolean reconnectsOnError;
     private final Duration timeout;
     private final Optional<String> tls;
 
@@ -65,6 +66,19 @@ public class SqlEndpoint implements CustomEndpoint {
     /** As {@link #SqlEndpoint(String, String, Login)}, with a request deadline and TLS settings. A read-only endpoint creates no table. */
     public SqlEndpoint(
             String name, String address, Login login, boolean writable, Duration deadline, Optional<TlsSettings> tls) {
+        this(name, address, login, writable, deadline, tls, false);
+    }
+
+    @API(status = INTERNAL)
+    public SqlEndpoint(
+            String name,
+            String address,
+            Login login,
+            boolean writable,
+            Duration deadline,
+            Optional<TlsSettings> tls,
+            boolean reconnectsOnError) {
+        this.reconnectsOnError = reconnectsOnError;
         this.tls = tls.map(JsonMapper.shared()::writeValueAsString);
         this.name = name;
         url = "jdbc:postgresql://" + address + "/" + login.database();
@@ -80,6 +94,7 @@ public class SqlEndpoint implements CustomEndpoint {
         writable = false;
         timeout = other.timeout;
         tls = other.tls;
+        reconnectsOnError = other.reconnectsOnError;
     }
 
     /** A read-only endpoint with the same settings at another host and port. */
@@ -300,7 +315,7 @@ public class SqlEndpoint implements CustomEndpoint {
         private final IdleConnections<Connection> idle;
 
         SqlSession(Op.Connection connection) {
-            idle = new IdleConnections<>(connection);
+            idle = new IdleConnections<>(connection, reconnectsOnError);
         }
 
         @Override
@@ -356,7 +371,7 @@ public class SqlEndpoint implements CustomEndpoint {
                 idle.release(database);
                 return reply;
             } catch (SQLException failure) {
-                IdleConnections.discard(database);
+                idle.releaseAfterError(database, IdleConnections.isBroken(database, failure));
                 return failed(failure);
             }
         }

@@ -12,9 +12,9 @@ import aeterna.chaos.client.http.HttpRecords;
 import aeterna.chaos.client.http.HttpStep;
 import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.client.http.HttpUser;
+import aeterna.chaos.client.http.MeasuredLogins;
 import aeterna.chaos.client.http.UsualAnswers;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,7 +43,11 @@ public final class TemplateEndpoint implements CustomEndpoint {
     private final UsualAnswers usual = new UsualAnswers();
     private final Optional<HttpRecords> records;
     private final Optional<HttpReadBack> readBack;
+    private final Timekeeper time;
     private volatile boolean proven;
+
+    /** Present from the end of the baseline until the clients close. */
+    private Optional<Timekeeper.Repeating> measuredLogins = Optional.empty();
 
     /** @param address such as {@code http://127.0.0.1:30800} */
     public TemplateEndpoint(String name, String address, Dialogue dialogue) {
@@ -57,14 +61,15 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
     @API(status = INTERNAL)
     public TemplateEndpoint(
-            String name, String address, HttpPlan plan, Duration deadline, HttpTransport transport, Clock clock) {
+            String name, String address, HttpPlan plan, Duration deadline, HttpTransport transport, Timekeeper time) {
+        this.time = time;
         this.name = name;
         this.plan = plan;
         this.transport = transport;
 
         timeout = Timeouts.question(deadline);
-        user = new HttpUser(plan, HttpUrl.get(address), transport, timeout, clock, usual);
-        records = plan.read().map(any -> new HttpRecords(plan, usual, Timeouts.longer(READ_BACK, deadline)));
+        user = new HttpUser(plan, HttpUrl.get(address), transport, timeout, time, usual);
+        records = plan.read().map(any -> new HttpRecords(plan, usual, Timeouts.longer(READ_BACK, deadline), time));
         readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions()));
     }
 
@@ -189,8 +194,12 @@ public final class TemplateEndpoint implements CustomEndpoint {
             var reply = readBack.isPresent()
                     ? readBack.get().confirm(source(user, http), written, neverWritten)
                     : Reply.fail(NOT_FOUND);
-            if (reply.error().isEmpty()) {
-                proven = true;
+            if (reply.error().isEmpty() && !proven) {
+                reply = records.orElseThrow()
+                        .mistake(source(user, http), written)
+                        .map(Reply::fail)
+                        .orElse(reply);
+                proven = reply.error().isEmpty();
             }
             return reply;
         } catch (IOException unread) {
@@ -244,9 +253,33 @@ public final class TemplateEndpoint implements CustomEndpoint {
     private Optional<KeyLookup> lookupAs(HttpUser reader) {
         return readBack.map(back -> keys -> {
             try (var http = HttpOnce.forReadBack(transport)) {
-                return back.find(source(reader, http), keys);
+                var found = back.find(source(reader, http), keys);
+                // A pod that does not know the session may hide the user's records.
+                return found.containsValue(false) && reader.dropForeignSession()
+                        ? back.find(source(reader, http), keys)
+                        : found;
+            } catch (IOException unread) {
+                reader.dropForeignSession();
+                throw unread;
             }
         });
+    }
+
+    /** All sessions share what the endpoint has learned, so only the first call has an effect. */
+    private synchronized void beginMeasuring(ClientNotices notices) {
+        if (measuredLogins.isEmpty()) {
+            usual.endBaseline(notices);
+            records.ifPresent(HttpRecords::endBaseline);
+            measuredLogins = Optional.of(
+                    plan.login().isEmpty() ? () -> {} : MeasuredLogins.start(user, plan.loginEvery(), time, notices));
+        }
+    }
+
+    private synchronized void endMeasuring() {
+        measuredLogins.ifPresent(Timekeeper.Repeating::close);
+        measuredLogins = Optional.empty();
+        usual.endExperiment();
+        records.ifPresent(HttpRecords::endExperiment);
     }
 
     private HttpRecords.RecordSource source(HttpUser reader, HttpOnce http) {
@@ -275,6 +308,10 @@ public final class TemplateEndpoint implements CustomEndpoint {
     private final class TemplateSession implements ClientSession {
         private final HttpOnce http;
         private final UsualAnswers baseline;
+
+        /** These reads are not measured, so they must not use up the broken connections of those that are. */
+        private final HttpOnce firstReads = new HttpOnce(Op.Connection.REUSED, transport);
+
         private volatile boolean measuring;
 
         TemplateSession(HttpOnce http, UsualAnswers baseline) {
@@ -290,6 +327,9 @@ public final class TemplateEndpoint implements CustomEndpoint {
             var reply = compared(UsualAnswers.AnswerKind.WRITE, plan.write(), sent);
             if (reply.outcome() == Op.Outcome.OK) {
                 written.acknowledged(key, sent.values().values());
+                if (baseline.equals(usual)) {
+                    written.track(source(user, firstReads), key, within);
+                }
             }
             return reply;
         }
@@ -316,11 +356,10 @@ public final class TemplateEndpoint implements CustomEndpoint {
         }
 
         private Reply compared(UsualAnswers.AnswerKind kind, List<HttpStep> steps, HttpConversation sent) {
-            if (sent.reply().outcome() != Op.Outcome.OK
-                    || steps.get(steps.size() - 1).expect().isPresent()) {
+            if (sent.reply().outcome() != Op.Outcome.OK) {
                 return sent.reply();
             }
-            return baseline.mismatch(kind, AnswerTraits.of(sent.lastAnswer()), sent)
+            return baseline.mismatch(kind, AnswerTraits.of(steps.get(steps.size() - 1), sent.lastAnswer()), sent)
                     .map(Reply::unknown)
                     .orElse(sent.reply());
         }
@@ -328,16 +367,17 @@ public final class TemplateEndpoint implements CustomEndpoint {
         @Override
         public void endBaseline(ClientNotices notices) {
             measuring = true;
-            baseline.endBaseline(notices);
+            beginMeasuring(notices);
         }
 
         @Override
         public void close() {
             if (measuring) {
                 measuring = false;
-                baseline.endExperiment();
+                endMeasuring();
             }
             http.close();
+            firstReads.close();
         }
     }
 }

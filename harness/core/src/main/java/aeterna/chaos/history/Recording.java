@@ -4,6 +4,7 @@ import aeterna.chaos.format.LineWriter;
 import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Recorder;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,7 +33,11 @@ public final class Recording implements Recorder, AutoCloseable {
 
     @Override
     public void record(Entry entry) {
-        append(entry, masking.of(entry));
+        if (entry instanceof LedgerEvent.ClientNoticed notice && notice.kind() == LedgerEvent.Notice.CREDENTIAL) {
+            masking.mask().add("", notice.text());
+        } else {
+            append(entry, masking.of(entry));
+        }
     }
 
     private synchronized void append(Entry entry, Entry masked) {

@@ -29,8 +29,14 @@ final class ProbeRun implements AutoCloseable {
         this.place = place;
         this.number = number;
         this.time = time;
-        // The harness stops fetching the log when the clients are idle, and these entries can come later.
-        clients = workload.start(time, entry -> (entry instanceof LedgerEvent ? ledger : log).record(entry));
+        clients = workload.start(time, entry -> (mayComeLate(entry) ? ledger : log).record(entry));
+    }
+
+    /** The harness stops fetching the log when the clients are idle. It needs the logins earlier, to decide how long it observes. */
+    private static boolean mayComeLate(Entry entry) {
+        return entry instanceof LedgerEvent.ClientNoticed notice
+                ? !notice.kind().isLogin()
+                : entry instanceof LedgerEvent;
     }
 
     long number() {

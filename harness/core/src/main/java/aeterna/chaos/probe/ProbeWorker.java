@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Handles a probe's requests. The harness repeats a request whose response was lost. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
     /** Changes with the plan and the requests: an older image would ignore what it does not know, such as an expected answer. */
-    static final String VERSION = "11";
+    static final String VERSION = "12";
 
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;

@@ -33,7 +33,7 @@ public final class VerdictConditions {
         return Stream.of(
                         history.all(RunEvent.NotTested.class).map(RunEvent.NotTested::what),
                         history.all(LedgerEvent.ClientNoticed.class)
-                                .filter(notice -> notice.kind() == LedgerEvent.Notice.SESSION_ENDED)
+                                .filter(notice -> notice.kind().qualifiesVerdict())
                                 .map(notice -> "client " + notice.endpoint() + " " + notice.text()),
                         sparedMounts(history).stream(),
                         HostNotes.notes(history),

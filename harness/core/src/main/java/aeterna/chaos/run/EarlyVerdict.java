@@ -1,5 +1,6 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Phase;
@@ -101,7 +102,9 @@ final class EarlyVerdict {
         if (!gaveUpOn.equals(OptionalLong.of(event)) && time.nanos() >= nextCheck && waitedEnough(event)) {
             // Each check evaluates the whole history, and the verdict is known already.
             nextCheck = time.nanos() + LONGEST_INTERVAL.toNanos();
-            gaveUpOn = served.getAsBoolean() ? OptionalLong.empty() : OptionalLong.of(event);
+            gaveUpOn = served.getAsBoolean() && LoginOutages.workSince(notes.history(), event)
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(event);
         }
         return gaveUpOn.equals(OptionalLong.of(event));
     }

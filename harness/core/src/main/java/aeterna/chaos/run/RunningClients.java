@@ -1,5 +1,6 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.check.ServedTime;
 import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.Client;
@@ -105,7 +106,9 @@ final class RunningClients {
 
     /** Whether by a moment the promised time had passed since an event, and all clients had been served for their quiet period. */
     boolean recovered(long event, long by) {
-        return by - event >= observation().toNanos() && reached(by, served -> served.quietAt(event));
+        return by - event >= observation().toNanos()
+                && reached(by, served -> served.quietAt(event))
+                && LoginOutages.workSince(notes.endingAt(by), event);
     }
 
     /** Whether every client has been served for its settled window since that time. */

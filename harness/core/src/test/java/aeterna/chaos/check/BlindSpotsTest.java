@@ -56,4 +56,20 @@ class BlindSpotsTest {
                 .containsExactly("20 later responses of up to 1.7 s count as served");
         assertThat(notes(n -> false, n -> n % 20 == 0)).isEmpty();
     }
+
+    @Test
+    void aReusedConnectionThatOnlyTheDeadlineEndedIsStated() {
+        var reusing = new Client("GET /", Op.Kind.READ, Op.Connection.REUSED, ofMillis(100), ofSeconds(2), 400);
+        for (var latency : List.of(ofMillis(3), reusing.deadline())) {
+            var history = new Histories()
+                    .client(reusing)
+                    .ok(0, 100)
+                    .act(9_990)
+                    .ops(100, 110, Op.Outcome.FAIL, latency)
+                    .ok(110, 700)
+                    .end()
+                    .history();
+            assertThat(HalfOpenConnections.note(history).isPresent()).isEqualTo(latency.equals(reusing.deadline()));
+        }
+    }
 }

@@ -141,4 +141,14 @@ class CacheEndpointTest {
                 .hasMessageContaining("replica");
         assertThat(entrance.ping().outcome()).isEqualTo(Outcome.FAIL);
     }
+
+    @Test
+    void aConnectionToADemotedPrimaryIsKept() {
+        redis.trouble = "-READONLY replica";
+        try (var session = entrance.open(Op.Connection.REUSED)) {
+            session.write("w-0", Duration.ofSeconds(30));
+            session.write("w-1", DEADLINE);
+        }
+        assertThat(redis.connections).hasValue(1);
+    }
 }

@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Verdict;
@@ -87,5 +88,16 @@ class MaskedHistoryTest {
 
         assertThatThrownBy(() -> evidence.collect(folder)).hasMessage("the next pod is gone");
         assertThat(folder.resolve("logs/web.log")).hasContent("a\nusing [redacted]\n");
+    }
+
+    @Test
+    void aClientsSessionIsMaskedAndNeverStored() {
+        var path = folder.resolve("history.jsonl");
+        try (var file = HistoryFile.open(path);
+                var recording = file.begin(Histories.began())) {
+            recording.record(new LedgerEvent.ClientNoticed(1, "user", LedgerEvent.Notice.CREDENTIAL, PASSWORD));
+            entries(PASSWORD).stream().skip(1).forEach(recording::record);
+        }
+        assertThat(HistoryFile.read(path).get(0).entries()).isEqualTo(entries("[redacted]"));
     }
 }

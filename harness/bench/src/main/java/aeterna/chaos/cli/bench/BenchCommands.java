@@ -20,6 +20,7 @@ public final class BenchCommands implements CommandProvider {
                         .addSubcommand(hidden("foreign", new BenchExistingClusterCommand()))
                         .addSubcommand(new BenchAuditCommand())
                         .addSubcommand(new BenchJudgeCommand())
+                        .addSubcommand(new BenchApplicationsCommand())
                         .addSubcommand(new BenchGateCommand())
                         .addSubcommand(new BenchContentionCommand())
                         .addSubcommand(new BenchCpuCommand())

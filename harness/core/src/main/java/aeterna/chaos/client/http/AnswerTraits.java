@@ -1,13 +1,10 @@
 package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.Placeholder;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Lists what a response has that a later one must not lack. Each trait reads as in "expected …". */
@@ -15,21 +12,44 @@ public final class AnswerTraits {
     /** A key that looks like an id, a date or a host is data, and may disappear by itself. */
     private static final Pattern FIELD_NAME = Pattern.compile("[A-Za-z_@$][A-Za-z_-]{0,30}\\d?");
 
+    private static final Pattern URL_PART = Pattern.compile("[^/?&=#;]+");
+    private static final Pattern WORDS = Pattern.compile("([A-Z]?[a-z]++|[_.+-]|%20){1,20}");
+    private static final Pattern SUCCESS = Pattern.compile("(?i)true|ok|success");
+
     private AnswerTraits() {}
 
-    /** The content type and the top-level JSON keys. */
-    public static Set<String> of(HttpAnswer answer) {
+    /** The traits of the answer to a poll or a write. Those that the request's {@code expect} replaces are left out. */
+    public static Set<String> of(HttpStep request, HttpAnswer answer) {
+        var traits = new LinkedHashSet<String>();
+        // A form reports success and failure with the same status.
+        if (request.expect().filter(check -> !check.headers().isEmpty()).isEmpty()) {
+            answer.redirect().ifPresent(target -> traits.add("a redirect to " + withoutIds(target)));
+        }
+        if (request.expect().isEmpty()) {
+            var json = answer.json();
+            traits.addAll(withKeys(answer, json));
+            Stream.of("data", "result")
+                    .filter(json::hasNonNull)
+                    .forEach(name -> traits.add("a value in '" + name + "'"));
+            Stream.of("success", "ok", "status")
+                    .filter(name -> json.path(name).isValueNode()
+                            && SUCCESS.matcher(json.path(name).asString()).matches())
+                    .forEach(name -> traits.add("a success in '" + name + "'"));
+            if (json.isObject() && json.path("error").toString().matches("|null|false|0|\"\"|\\{}|\\[]")) {
+                traits.add("no 'error'");
+            }
+        }
+        return traits;
+    }
+
+    /** The content type, and the kind of JSON. */
+    static Set<String> format(HttpAnswer answer, JsonNode json) {
         var traits = new LinkedHashSet<String>();
         if (!answer.contentType().isEmpty()) {
             traits.add("the content type " + answer.contentType());
         }
-        var json = answer.json();
         if (json.isContainer()) {
             traits.add(json.isArray() ? "a JSON list" : "a JSON object");
-            json.propertyNames().stream()
-                    .filter(FIELD_NAME.asMatchPredicate())
-                    .filter(Placeholder.LETTERS.shape().asMatchPredicate().negate())
-                    .forEach(name -> traits.add("the key '" + name + "'"));
             // GraphQL keeps its key "data" in a failure.
             if (json.path("errors").isEmpty()) {
                 traits.add("no 'errors'");
@@ -38,56 +58,21 @@ public final class AnswerTraits {
         return traits;
     }
 
-    /**
-     * The written fields that the response returns unchanged.
-     *
-     * @param proof text that only this key's record contains
-     */
-    static Set<String> fields(List<HttpStep> write, String key, String proof, HttpAnswer answer) {
-        var written = new LinkedHashSet<Map.Entry<String, String>>();
-        for (var step : write) {
-            step.form().forEach((name, value) -> written.add(Map.entry(name, Placeholder.fill(value, key))));
-            step.body().ifPresent(body -> {
-                // Saved values differ from write to write, and are not kept.
-                var blanks = Placeholder.names(body).stream().collect(Collectors.toMap(name -> name, name -> "null"));
-                collect(
-                        "",
-                        HttpAnswer.parse(Placeholder.fill(body, key, blanks, (before, value) -> value)),
-                        "",
-                        written);
-            });
-        }
-        var returned = new HashSet<Map.Entry<String, String>>();
-        if (!written.isEmpty()) {
-            collect("", answer.json(), proof, returned);
-        }
-        return written.stream()
-                .filter(returned::contains)
-                .map(field -> "the field '" + field.getKey() + "' as it was written")
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+    /** The same, and the top-level JSON keys. */
+    static Set<String> withKeys(HttpAnswer answer, JsonNode json) {
+        var traits = format(answer, json);
+        json.propertyNames().stream()
+                .filter(name -> FIELD_NAME.matcher(name).matches() && !hasKey(name))
+                .forEach(name -> traits.add("the key '" + name + "'"));
+        return traits;
     }
 
-    /** In a list that has the record, the other elements are skipped, because they have the same constant fields. */
-    private static void collect(String name, JsonNode node, String proof, Set<Map.Entry<String, String>> fields) {
-        if (node.isArray()) {
-            var own = node.valueStream()
-                    .filter(element -> contains(element, proof))
-                    .toList();
-            (own.isEmpty() ? node.values() : own).forEach(element -> collect(name, element, proof, fields));
-        } else if (node.isObject()) {
-            node.properties().forEach(field -> collect(field.getKey(), field.getValue(), proof, fields));
-        } else if (!name.isEmpty() && !node.isNull()) {
-            fields.add(Map.entry(
-                    name,
-                    node.isNumber() && Double.isFinite(node.asDouble(Double.NaN))
-                            ? node.decimalValue().stripTrailingZeros().toPlainString()
-                            : node.asString()));
-        }
+    private static String withoutIds(String url) {
+        return URL_PART.matcher(url)
+                .replaceAll(part -> WORDS.matcher(part.group()).matches() && !hasKey(part.group()) ? "$0" : "*");
     }
 
-    private static boolean contains(JsonNode node, String text) {
-        return node.isContainer()
-                ? node.valueStream().anyMatch(child -> contains(child, text))
-                : node.asString("").contains(text);
+    private static boolean hasKey(String text) {
+        return Placeholder.LETTERS.shape().matcher(text).find();
     }
 }

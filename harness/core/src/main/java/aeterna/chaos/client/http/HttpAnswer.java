@@ -1,5 +1,7 @@
 package aeterna.chaos.client.http;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +18,7 @@ record HttpAnswer(int status, Headers headers, String body) {
     static final HttpAnswer NONE = new HttpAnswer(0, Headers.of(), "");
 
     private static final Pattern COOKIE = Pattern.compile("\\s*([^=;\\s]+)=([^;]*)");
+    private static final Pattern EXPIRES = Pattern.compile("(?i);\\s*expires=([ -:<-~]+)");
     private static final Pattern MAX_AGE = Pattern.compile("(?i);\\s*max-age=(-?\\d{1,12})");
 
     /** A cookie's domain, path and Secure flag are ignored, because a client reaches one Service under another address than users do. */
@@ -36,10 +39,39 @@ record HttpAnswer(int status, Headers headers, String body) {
                         MAX_AGE.matcher(line)
                                 .results()
                                 .map(age -> Long.valueOf(age.group(1)))
-                                .findFirst()));
+                                .findFirst()
+                                .or(() -> expired(line) ? Optional.of(0L) : Optional.empty())));
             }
         }
         return cookies;
+    }
+
+    /** The server's own clock decides. Without one, only the usual date in 1970 is in the past. */
+    private boolean expired(String cookie) {
+        var now = Objects.requireNonNullElse(headers.getInstant("Date"), Instant.EPOCH.plus(Duration.ofDays(1)));
+        return EXPIRES.matcher(cookie)
+                .results()
+                .map(date -> Headers.of("Expires", date.group(1)).getInstant("Expires"))
+                .anyMatch(expiry -> expiry != null && expiry.isBefore(now));
+    }
+
+    /** The target of a redirect, without its host. */
+    Optional<String> redirect() {
+        return Optional.ofNullable(headers.get("Location"))
+                .filter(any -> status / 100 == 3)
+                .map(url -> url.replaceFirst("^(\\w+:)?//[^/]*", ""));
+    }
+
+    /** Its status, and the path that it redirects to. A query may contain a token. */
+    String brief() {
+        return "HTTP " + status
+                + redirect()
+                        .map(target -> " to " + target.replaceFirst("[?#;].*", ""))
+                        .orElse("");
+    }
+
+    boolean rateLimited() {
+        return status == 429;
     }
 
     /** Without parameters such as the charset; empty if there is none. */

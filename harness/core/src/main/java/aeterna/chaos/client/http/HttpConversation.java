@@ -130,6 +130,11 @@ public final class HttpConversation {
                                                 .equals(page.queryParameterValues(name)))));
     }
 
+    /** Whether this login ended with a redirect to its own form. */
+    boolean returnedToLogin() {
+        return redirectsToLogin(plan.poll(), lastAnswer());
+    }
+
     /** OK if every request got its expected response. */
     public Reply reply() {
         return reply;
@@ -159,20 +164,25 @@ public final class HttpConversation {
 
     /** The start of the last response, for a report. */
     String quoted() {
+        if (lastAnswer().redirect().isPresent()) {
+            return redacted(lastAnswer().brief());
+        }
         return HttpOnce.said(
                 lastAnswer().status(), Reply.oneLine(redacted(lastAnswer().body())));
     }
 
     /** Any saved value or cookie may be a credential. */
-    String redacted(String text) {
-        var tokens = Stream.of(
+    Stream<String> tokens() {
+        return Stream.of(
                         values.values().values().stream(),
                         values.cookies().values().stream(),
                         lastAnswer().cookies().stream().map(HttpAnswer.SetCookie::value))
                 .flatMap(some -> some)
-                .filter(value -> value.length() >= SHORTEST_TOKEN)
-                .flatMap(RequestValues::spellings)
-                .toList();
-        return secrets.of(new Redaction(tokens).of(text));
+                .filter(value -> value.length() >= SHORTEST_TOKEN);
+    }
+
+    String redacted(String text) {
+        return secrets.of(
+                new Redaction(tokens().flatMap(RequestValues::spellings).toList()).of(text));
     }
 }

@@ -3,6 +3,7 @@ package aeterna.chaos.client.http;
 import aeterna.chaos.client.ExpectedAnswer;
 import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.client.TemplateEndpoint;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param credentials the values of {@code ${username}} and {@code ${password}}
  * @param places the file and line of each of the client's keys, if they are known
  * @param loggedOut text in a response that shows that the session has ended
+ * @param loginEvery the interval of the logins that are measured
  */
 public record HttpPlan(
         HttpStep poll,
@@ -29,7 +31,8 @@ public record HttpPlan(
         Map<String, String> headers,
         Map<String, String> credentials,
         Map<String, String> places,
-        Optional<String> loggedOut) {
+        Optional<String> loggedOut,
+        Duration loginEvery) {
 
     /**
      * How a written record is read.
@@ -38,13 +41,15 @@ public record HttpPlan(
      * @param mentions as in {@link TemplateEndpoint.Write}
      * @param expires whether the service deletes old records by design
      * @param notFound the response for a missing record, besides 404 and 410
+     * @param ignored the names of the fields that are not compared
      */
     public record RecordRead(
             HttpStep request,
             Optional<String> stored,
             int mentions,
             boolean expires,
-            Optional<HttpStep.ResponseCheck> notFound) {}
+            Optional<HttpStep.ResponseCheck> notFound,
+            List<String> ignored) {}
 
     public static HttpPlan of(TemplateEndpoint.Dialogue dialogue) {
         return new HttpPlan(
@@ -64,11 +69,13 @@ public record HttpPlan(
                                 Optional.empty(),
                                 write.mentions(),
                                 false,
-                                Optional.empty())),
+                                Optional.empty(),
+                                List.of())),
                 dialogue.headers(),
                 Map.of(),
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                Duration.ZERO);
     }
 
     /** The names of the values that the write saves and the read needs. */
@@ -77,6 +84,12 @@ public record HttpPlan(
                 .flatMap(one -> Placeholder.names(one.request().templates()).stream())
                 .filter(name -> write.stream().anyMatch(step -> step.saves().containsKey(name)))
                 .toList();
+    }
+
+    /** Whether the read names a record only by what its write saved, such as an id that the server assigned. */
+    boolean readsBySavedValue() {
+        return !savedForRead().isEmpty()
+                && sentBy(List.of(read.orElseThrow().request())).isEmpty();
     }
 
     /** The placeholders that these requests send, including those in the client's headers. */

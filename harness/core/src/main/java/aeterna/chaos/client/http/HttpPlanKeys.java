@@ -8,6 +8,7 @@ import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,12 @@ public final class HttpPlanKeys {
             "loggedOut",
             ValueType.text(),
             "Text in a response that shows that the session has ended, if its status does not.");
+    static final Key<Duration> LOGIN_EVERY = Key.optional(
+                    "loginEvery",
+                    ValueType.duration()
+                            .where(time -> time.toSeconds() >= 1 && time.toSeconds() <= 60, "Specify 1s to 1m."),
+                    "The interval of the logins that are measured, from 1 s to 1 min. Raise it if the application limits logins.")
+            .withDefault("10s");
     static final Key<?> WRITE = Key.optional(
             "write", LOGIN.type(), "The requests that write one record, in the same form. They share cookies.");
     static final Key<?> READ = Key.optional(
@@ -52,6 +59,11 @@ public final class HttpPlanKeys {
                     HttpPlanKeys::mentions),
             "How often the response to `read` contains one stored value; by default, learned from the first"
                     + " writes. `any` turns the duplicate count off.");
+
+    static final Key<List<String>> IGNORE = Key.optional(
+            "ignore",
+            ValueType.listOf(ValueType.text()),
+            "The names of a record's fields that the application changes by itself. All other fields are still compared.");
 
     private HttpPlanKeys() {}
 
@@ -81,11 +93,13 @@ public final class HttpPlanKeys {
                                 client.find(STORED),
                                 client.find(MENTIONS).orElse(0),
                                 client.has(ClientKeys.EXPIRY),
-                                client.find(NOT_FOUND))),
+                                client.find(NOT_FOUND),
+                                client.find(IGNORE).orElse(List.of()))),
                 headers,
                 Map.of(),
                 Map.of(),
-                client.find(LOGGED_OUT));
+                client.find(LOGGED_OUT),
+                client.get(LOGIN_EVERY));
         rejectIgnored(client, plan, read);
         plan.read().ifPresent(any -> requireKey(client, plan));
         return plan;
@@ -108,7 +122,15 @@ public final class HttpPlanKeys {
                 .map(known -> Map.of("username", known.username(), "password", known.password()))
                 .orElse(Map.of());
         return new HttpPlan(
-                plan.poll(), login, plan.write(), plan.read(), headers, credentials, client.places(), plan.loggedOut());
+                plan.poll(),
+                login,
+                plan.write(),
+                plan.read(),
+                headers,
+                credentials,
+                client.places(),
+                plan.loggedOut(),
+                plan.loginEvery());
     }
 
     private static HttpStep authorized(HttpStep step, String basic) {
@@ -130,9 +152,9 @@ public final class HttpPlanKeys {
     }
 
     private static void rejectIgnored(Arguments client, HttpPlan plan, Optional<HttpStep> read) {
-        ClientKeys.requireWith(client, WRITE, MENTIONS, STORED, NOT_FOUND);
-        ClientKeys.requireWith(client, READ, MENTIONS, STORED, NOT_FOUND);
-        ClientKeys.requireWith(client, LOGIN, LOGGED_OUT);
+        ClientKeys.requireWith(client, WRITE, MENTIONS, STORED, NOT_FOUND, IGNORE, ClientKeys.UNCHECKED_WRITES);
+        ClientKeys.requireWith(client, READ, MENTIONS, STORED, NOT_FOUND, IGNORE);
+        ClientKeys.requireWith(client, LOGIN, LOGGED_OUT, LOGIN_EVERY);
         if (read.isPresent() && !client.has(WRITE) && client.has(EXPECT)) {
             throw client.problem(
                     EXPECT,
@@ -149,7 +171,8 @@ public final class HttpPlanKeys {
                         throw client.problem(
                                 key,
                                 "no request uses the saved value '" + name + "'",
-                                "Put ${" + name + "} in a header, a path or a body.");
+                                "Put ${" + name
+                                        + "} in a header, a path or a body. To check a header, use 'expect.header'.");
                     }
                 }
             }
@@ -159,8 +182,8 @@ public final class HttpPlanKeys {
     private static void requireKey(Arguments client, HttpPlan plan) {
         var sent = plan.sentBy(plan.write());
         var key = sent.stream().filter(KEY_FORMS::contains).findFirst();
-        var bySavedValue = !plan.savedForRead().isEmpty() && !client.has(STORED);
-        if (sent.isEmpty() || (key.isEmpty() && !bySavedValue)) {
+        var bySavedValue = !plan.savedForRead().isEmpty();
+        if ((sent.isEmpty() && !client.has(STORED)) || (key.isEmpty() && !bySavedValue)) {
             throw client.problem(
                     WRITE,
                     "the write does not contain ${id}",

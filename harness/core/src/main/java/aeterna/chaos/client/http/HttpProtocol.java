@@ -14,7 +14,6 @@ import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
@@ -77,11 +76,14 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
                 HttpPlanKeys.EXPECT,
                 HttpPlanKeys.LOGIN,
                 HttpPlanKeys.LOGGED_OUT,
+                HttpPlanKeys.LOGIN_EVERY,
                 HttpPlanKeys.WRITE,
                 HttpPlanKeys.READ,
                 HttpPlanKeys.NOT_FOUND,
                 HttpPlanKeys.STORED,
-                HttpPlanKeys.MENTIONS);
+                HttpPlanKeys.MENTIONS,
+                HttpPlanKeys.IGNORE,
+                ClientKeys.UNCHECKED_WRITES);
     }
 
     @Override
@@ -121,7 +123,7 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
         return endpoint(client, Timekeeper.system());
     }
 
-    CustomEndpoint endpoint(EndpointSpec client, Clock clock) {
+    CustomEndpoint endpoint(EndpointSpec client, Timekeeper clock) {
         var transport = HttpTransport.of(client, client.get(HTTP2));
         var keys = new ArrayList<>(keys());
         keys.addAll(List.of(ClientKeys.SECRET, ClientKeys.CONFIG_MAP, ClientKeys.EXPIRY, ClientHeader.HEADERS));

@@ -115,7 +115,7 @@ public final class HttpReadBack {
         for (var key : keys) {
             var seen = found.get(key);
             var count = mentions == 0 ? seen.weight(echoes) / single : (seen.mentions() - echoes) / mentions;
-            copies.put(key, Math.max(1, count));
+            copies.put(key, records.showsCopies() || mentions > 0 ? Math.max(1, count) : 1);
         }
         return copies;
     }

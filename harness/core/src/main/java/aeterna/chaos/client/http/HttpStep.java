@@ -6,6 +6,7 @@ import aeterna.chaos.client.TemplateEndpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The template of one HTTP request, and what its response must be. Logins, writes and reads all consist of these.
@@ -24,13 +25,24 @@ public record HttpStep(
         Optional<ResponseCheck> expect,
         Map<String, Capture> saves) {
 
-    /** What {@code expect} says. {@code without} is text that the body must not contain. */
-    public record ResponseCheck(ExpectedAnswer answer, Optional<String> without) {
+    /**
+     * What {@code expect} says.
+     *
+     * @param without text that the body must not contain
+     * @param headers a pattern that each of these headers must contain
+     */
+    public record ResponseCheck(ExpectedAnswer answer, Optional<String> without, Map<String, Pattern> headers) {
         Optional<String> mismatch(HttpAnswer got, String key) {
             return answer.mismatch(got.status(), got.body(), key)
                     .or(() -> without.filter(text -> got.body().contains(Placeholder.fill(text, key)))
                             .map(text -> "expected no '" + text + "' in the body, got "
-                                    + HttpOnce.said(got.status(), got.body())));
+                                    + HttpOnce.said(got.status(), got.body())))
+                    .or(() -> headers.entrySet().stream()
+                            .filter(header -> got.headers().values(header.getKey()).stream()
+                                    .noneMatch(header.getValue().asPredicate()))
+                            .findFirst()
+                            .map(header -> "expected '" + header.getValue() + "' in the header " + header.getKey()
+                                    + ", got " + got.brief()));
         }
     }
 
@@ -42,7 +54,7 @@ public record HttpStep(
                 body,
                 Map.of(),
                 Map.of(),
-                Optional.of(new ResponseCheck(expected, Optional.empty()))
+                Optional.of(new ResponseCheck(expected, Optional.empty(), Map.of()))
                         .filter(any -> !expected.equals(ExpectedAnswer.SUCCESS)),
                 Map.of());
     }
@@ -64,7 +76,7 @@ public record HttpStep(
 
     /** What is wrong with a response; empty if it is as expected. */
     Optional<String> mismatch(HttpAnswer answer, String key) {
-        return expect.orElse(new ResponseCheck(ExpectedAnswer.SUCCESS, Optional.empty()))
+        return expect.orElse(new ResponseCheck(ExpectedAnswer.SUCCESS, Optional.empty(), Map.of()))
                 .mismatch(answer, key);
     }
 

@@ -223,7 +223,11 @@ final class HttpStepKeys {
                 "The exact status code, instead of any 2xx.");
         var body = Key.optional("body", text, "Text that the body must contain.");
         var without = Key.optional("without", text, "Text that it must not contain.");
-        var type = ValueType.mapping(status, body, without)
+        var header = Key.optional(
+                "header",
+                ValueType.mapOf(SCALAR.map(Pattern::compile)),
+                "For each header name, a regular expression that its value must contain.");
+        var type = ValueType.mapping(status, body, without, header)
                 .withSchema("{'minProperties': 1}")
                 .checkedFirst(value -> {
                     if (!value.isMapping() || value.map().isEmpty()) {
@@ -237,7 +241,8 @@ final class HttpStepKeys {
                 type.map(expect -> new ResponseCheck(
                         new ExpectedAnswer(
                                 expect.find(status).orElse(0), expect.find(body).orElse("")),
-                        expect.find(without))),
+                        expect.find(without),
+                        expect.find(header).orElse(Map.of()))),
                 description);
     }
 }

@@ -15,12 +15,19 @@ import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Response;
 
-/** TLS and the HTTP version for OkHttp. An endpoint creates it once, so that its certificates are parsed once. */
-public record HttpTransport(Optional<TlsSockets> tls, boolean http2, Redaction redaction) {
-    public static final HttpTransport PLAIN = new HttpTransport(Optional.empty(), false, new Redaction(List.of()));
+/**
+ * TLS and the HTTP version for OkHttp. An endpoint creates it once, so that its certificates are parsed once.
+ *
+ * @param simulation answers in place of the network
+ */
+public record HttpTransport(
+        Optional<TlsSockets> tls, boolean http2, Redaction redaction, Optional<Interceptor> simulation) {
+    public static final HttpTransport PLAIN =
+            new HttpTransport(Optional.empty(), false, new Redaction(List.of()), Optional.empty());
 
     public static HttpTransport of(EndpointSpec client, boolean http2) {
-        return new HttpTransport(client.tls().map(TlsSockets::new), http2, new Redaction(client.secrets()));
+        return new HttpTransport(
+                client.tls().map(TlsSockets::new), http2, new Redaction(client.secrets()), Optional.empty());
     }
 
     /** The client's headers, with those for its credentials and its server name. */
@@ -40,6 +47,7 @@ public record HttpTransport(Optional<TlsSockets> tls, boolean http2, Redaction r
 
     OkHttpClient.Builder builder() {
         var builder = new OkHttpClient.Builder();
+        simulation.ifPresent(builder::addInterceptor);
         if (tls.isEmpty()) {
             // Without a TLS specification, OkHttp does not load the default trust store.
             return builder.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))

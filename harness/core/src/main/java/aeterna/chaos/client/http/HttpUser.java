@@ -11,6 +11,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import okhttp3.HttpUrl;
 
@@ -19,6 +22,9 @@ public final class HttpUser {
     /** No session expires this early, so the rejection of a younger one is a failed request. */
     private static final Duration SHORTEST_SESSION = Duration.ofSeconds(10);
 
+    /** What Flask and Rails answer to a stale CSRF token. A user would reload the page, and log in again. */
+    private static final Set<Integer> STALE_FORM = Set.of(400, 422);
+
     private final HttpPlan plan;
     private final HttpUrl root;
     private final HttpTransport transport;
@@ -26,6 +32,9 @@ public final class HttpUser {
     private final Clock clock;
     private final ClientNotices notices;
     private final HttpLogin login;
+    private volatile boolean loginLeavesItsForm;
+    private volatile Optional<HttpLogin.LoginAttempt> lastWriter = Optional.empty();
+    private volatile OptionalLong lastFailure = OptionalLong.empty();
 
     public HttpUser(
             HttpPlan plan,
@@ -40,16 +49,42 @@ public final class HttpUser {
         this.loginTimeout = loginTimeout;
         this.clock = clock;
         this.notices = notices;
-        login = new HttpLogin(
-                () -> {
-                    try (var http = new HttpOnce(Op.Connection.REUSED, transport)) {
-                        // Some servers need a new name for each token.
-                        var key = CustomEndpoint.KEY_PREFIX
-                                + UUID.randomUUID().toString().substring(10);
-                        return conversation(key, anonymous(), Map.of()).send(http, plan.login(), loginTimeout);
-                    }
-                },
-                clock);
+        login = new HttpLogin(this::logIn, clock);
+    }
+
+    private HttpConversation logIn() {
+        try (var http = new HttpOnce(Op.Connection.REUSED, transport)) {
+            // Some servers need a new name for each token.
+            var key = CustomEndpoint.KEY_PREFIX + UUID.randomUUID().toString().substring(10);
+            var attempt = conversation(key, anonymous(), Map.of()).send(http, plan.login(), loginTimeout);
+            attempt.tokens()
+                    .filter(token -> !plan.credentials().containsValue(token))
+                    .forEach(token -> notices.notice(Notice.CREDENTIAL, token));
+            if (attempt.reply().outcome() == Op.Outcome.OK && !attempt.returnedToLogin()) {
+                loginLeavesItsForm = true;
+            }
+            return loginLeavesItsForm && attempt.returnedToLogin()
+                    ? attempt.failed(Reply.fail(attempt.lastAnswer().brief()))
+                    : attempt;
+        }
+    }
+
+    /** Logs in as a further visitor, and polls with that session. A login can be accepted although its session is not stored. */
+    HttpConversation visit() {
+        var session = login.another();
+        if (!session.succeeded()) {
+            return session.conversation();
+        }
+        try (var http = new HttpOnce(Op.Connection.NEW, transport)) {
+            var poll = conversation("", session.conversation().values(), Map.of())
+                    .send(http, List.of(plan.poll()), loginTimeout);
+            return poll.loggedOut() ? poll : session.conversation();
+        }
+    }
+
+    /** Whether a request has failed within that time. */
+    boolean failedWithin(Duration time) {
+        return lastFailure.stream().anyMatch(at -> clock.since(at).compareTo(time) < 0);
     }
 
     /**
@@ -62,6 +97,20 @@ public final class HttpUser {
         if (plan.login().isEmpty()) {
             return checkFixedToken(conversation(key, anonymous(), saved).send(http, steps, within));
         }
+        if (login.dropExpired()) {
+            notices.notice(
+                    Notice.SESSION_ENDED,
+                    "logged in again, because its session expired during an outage. The fault may have ended it too");
+        }
+        var sent = sendInSession(http, steps, key, saved, within);
+        if (sent.reply().outcome() != Op.Outcome.OK && !sent.notFound()) {
+            lastFailure = OptionalLong.of(clock.nanos());
+        }
+        return sent;
+    }
+
+    private HttpConversation sendInSession(
+            HttpOnce http, List<HttpStep> steps, String key, Map<String, String> saved, Duration within) {
         for (var repeated = false; ; repeated = true) {
             var session = login.session();
             var conversation = conversation(key, session.conversation().values(), saved);
@@ -72,10 +121,14 @@ public final class HttpUser {
             if (outcome == Op.Outcome.OK) {
                 login.served(session);
             }
+            if (steps.equals(plan.write())) {
+                renewIfStale(session, conversation);
+            }
             if (!conversation.loggedOut()) {
                 return conversation;
             }
             var age = clock.since(session.began());
+            var superseded = login.superseded(session);
             if (login.discard(session)) {
                 notices.notice(
                         Notice.SESSION_ENDED,
@@ -85,17 +138,43 @@ public final class HttpUser {
                                         .orElse(", which may have expired"));
             }
             var withoutEffect = outcome == Op.Outcome.FAIL || steps.stream().allMatch(HttpStep::safe);
-            if (repeated || !withoutEffect || age.compareTo(SHORTEST_SESSION) < 0) {
+            if (repeated || !withoutEffect || (!superseded && age.compareTo(SHORTEST_SESSION) < 0)) {
                 return conversation;
             }
         }
     }
 
-    /** The same user at one pod. It logs in there only if the pod rejects the current session, because logins are slow by design. */
+    private void renewIfStale(HttpLogin.LoginAttempt session, HttpConversation write) {
+        if (write.reply().outcome() == Op.Outcome.OK) {
+            lastWriter = Optional.of(session);
+        }
+        var status = write.lastAnswer().status();
+        var mayHaveEnded = lastWriter.equals(Optional.of(session))
+                || clock.since(session.began()).compareTo(SHORTEST_SESSION) >= 0;
+        if (STALE_FORM.contains(status)
+                && mayHaveEnded
+                && !login.superseded(session)
+                && login.renew(session).succeeded()) {
+            notices.notice(
+                    Notice.SESSION_ENDED,
+                    "had to log in again, because the server refused a write with HTTP " + status);
+        }
+    }
+
+    /** The same user at one pod. It first tries the current session there, because logins are slow by design. */
     public HttpUser at(HttpUrl pod) {
-        var user = new HttpUser(plan, pod, transport, loginTimeout, clock, ClientNotices.IGNORED);
+        var user = new HttpUser(plan, pod, transport, loginTimeout, clock, (kind, text) -> {
+            if (kind == Notice.CREDENTIAL) {
+                notices.notice(kind, text);
+            }
+        });
         user.login.adopt(login);
         return user;
+    }
+
+    /** Makes the next request log in if the session came from another address, and says whether it did. */
+    public boolean dropForeignSession() {
+        return login.dropAdopted();
     }
 
     /** Makes the next request log in again. */
@@ -106,6 +185,11 @@ public final class HttpUser {
     }
 
     private Reply loginFailure(HttpConversation attempt) {
+        if (attempt.lastAnswer().rateLimited()) {
+            notices.notice(
+                    Notice.MISTAKE,
+                    plan.named("login") + " got HTTP 429. Raise 'loginEvery', or the test user's rate limit");
+        }
         var status = attempt.lastAnswer().status();
         var refused = status > 0 && status < 500;
         return Reply.fail(plan.named("login")

@@ -6,8 +6,10 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +20,7 @@ import tools.jackson.databind.JsonNode;
 /** Recognises a written record in the response to a read. */
 final class RecordMatcher {
     private final String written;
+    private final Map<String, String> attachedByPattern = new ConcurrentHashMap<>();
     private final List<Placeholder> keyForms;
 
     /** What shows that the record is stored: its value if it has one, and otherwise its key. */
@@ -119,11 +122,13 @@ final class RecordMatcher {
     }
 
     private String attached(String pattern) {
-        return Pattern.compile(pattern)
-                .matcher(written)
-                .results()
-                .map(found -> "|" + found.group(1))
-                .collect(Collectors.joining());
+        return attachedByPattern.computeIfAbsent(
+                pattern,
+                any -> Pattern.compile(pattern)
+                        .matcher(written)
+                        .results()
+                        .map(found -> "|" + found.group(1))
+                        .collect(Collectors.joining()));
     }
 
     /** A list can contain every key and every value, and still pair them wrongly. */

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 final class TokenLifetime {
     private static final Pattern JWT = Pattern.compile("eyJ[\\w-]+\\.(eyJ[\\w-]+)\\.");
 
+    /** A cookie with fewer seconds carries a message, and no session. */
+    private static final long SHORTEST_COOKIE = 60;
+
     private TokenLifetime() {}
 
     /** The shortest time that a JWT, a cookie's Max-Age or OAuth's {@code expires_in} states. */
@@ -21,7 +24,12 @@ final class TokenLifetime {
         var seconds = new ArrayList<Long>();
         for (var answer : login.answers()) {
             seconds.add(answer.json().path("expires_in").asLong(0));
-            answer.cookies().forEach(cookie -> cookie.maxAge().ifPresent(seconds::add));
+            answer.cookies().stream()
+                    .filter(cookie ->
+                            cookie.value().equals(login.values().cookies().get(cookie.name())))
+                    .flatMap(cookie -> cookie.maxAge().stream())
+                    .filter(age -> age >= SHORTEST_COOKIE)
+                    .forEach(seconds::add);
         }
         Stream.concat(login.values().values().values().stream(), login.values().cookies().values().stream())
                 .flatMap(token -> expiry(token).stream())

@@ -4,6 +4,7 @@ import aeterna.chaos.client.ClientNotices;
 import aeterna.chaos.model.LedgerEvent.Notice;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +20,16 @@ public final class UsualAnswers implements ClientNotices {
         POLL,
         WRITE,
         RECORD,
-        FIELDS
+        RECORD_FORMAT
     }
 
     private record CommonTraits(Set<String> traits, int answers, String example) {}
 
     private final Map<AnswerKind, CommonTraits> learned = new EnumMap<>(AnswerKind.class);
     private final Set<Notice> noticed = EnumSet.noneOf(Notice.class);
+
+    /** Those that no listener has received yet. */
+    private final Set<String> credentials = new HashSet<>();
 
     /** Present from the end of the baseline. */
     private Optional<ClientNotices> listener = Optional.empty();
@@ -43,8 +47,8 @@ public final class UsualAnswers implements ClientNotices {
         if (lacking.isPresent() && !noticed.contains(Notice.ANSWER_CHANGED)) {
             notice(Notice.ANSWER_CHANGED, "before: " + common.example() + "\nafter:  " + answered.quoted());
         }
-        return lacking.map(trait ->
-                "expected " + trait + ", got HTTP " + answered.lastAnswer().status());
+        return lacking.map(trait -> "expected " + trait + ", got "
+                + answered.redacted(answered.lastAnswer().brief()));
     }
 
     /** The first usual trait that is not among these. Empty during the baseline. */
@@ -62,6 +66,8 @@ public final class UsualAnswers implements ClientNotices {
 
     public synchronized void endBaseline(ClientNotices notices) {
         listener = Optional.of(notices);
+        credentials.forEach(token -> notices.notice(Notice.CREDENTIAL, token));
+        credentials.clear();
     }
 
     /** The next experiment may run against another version, so it learns again. */
@@ -71,10 +77,12 @@ public final class UsualAnswers implements ClientNotices {
         noticed.clear();
     }
 
-    /** Passes on the first notice of each kind after the baseline. */
+    /** Passes on every credential, and the first notice of each other kind after the baseline. */
     @Override
     public synchronized void notice(Notice kind, String text) {
-        if (listener.isPresent() && noticed.add(kind)) {
+        if (kind == Notice.CREDENTIAL) {
+            listener.ifPresentOrElse(present -> present.notice(kind, text), () -> credentials.add(text));
+        } else if (listener.isPresent() && noticed.add(kind)) {
             listener.get().notice(kind, text);
         }
     }

@@ -52,7 +52,7 @@ public record PostgresProtocol() implements ClientProtocol {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(ClientKeys.RISK_REPLICATION);
+        return List.of(ClientKeys.RISK_REPLICATION, ClientKeys.RECONNECT_ON_ERROR);
     }
 
     @Override
@@ -80,7 +80,14 @@ public record PostgresProtocol() implements ClientProtocol {
     public CustomEndpoint endpoint(EndpointSpec client) {
         var credentials = client.credentials().orElseThrow();
         var login = new SqlEndpoint.Login(credentials.username(), credentials.password(), client.path());
-        return new SqlEndpoint(client.name(), client.address(), login, true, client.deadline(), client.tls());
+        return new SqlEndpoint(
+                client.name(),
+                client.address(),
+                login,
+                true,
+                client.deadline(),
+                client.tls(),
+                client.get(ClientKeys.RECONNECT_ON_ERROR));
     }
 
     /** PostgreSQL negotiates TLS in plain text, so a closed connection says nothing about TLS. */

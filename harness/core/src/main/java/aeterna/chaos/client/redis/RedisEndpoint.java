@@ -1,6 +1,7 @@
 package aeterna.chaos.client.redis;
 
 import aeterna.chaos.client.CacheEndpoint;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointSpec.Credentials;
@@ -25,16 +26,24 @@ public class RedisEndpoint extends CacheEndpoint {
     private static final Pattern ADDRESS = Pattern.compile("\\bladdr=\\[?([^\\s\\]]+?)]?:\\d+");
 
     private final int replicas;
+    private final boolean reconnectsOnError;
 
     /** @param replicas how many replicas must have a write before it counts as acknowledged */
     public RedisEndpoint(EndpointSpec client, int replicas) {
         super(client.name(), client.address(), client.credentials(), client.deadline(), client.tls());
         this.replicas = replicas;
+        reconnectsOnError = client.get(ClientKeys.RECONNECT_ON_ERROR);
     }
 
     RedisEndpoint(RedisEndpoint other, HostAndPort address, Optional<Credentials> login) {
         super(other, address, login);
         replicas = other.replicas;
+        reconnectsOnError = other.reconnectsOnError;
+    }
+
+    @Override
+    protected boolean reconnectsOnError() {
+        return reconnectsOnError;
     }
 
     /** The primary has the write already, so no failure here is a FAIL. */

@@ -64,6 +64,7 @@ public record RedisProtocol() implements ClientProtocol {
     @Override
     public List<Key<?>> keys() {
         return List.of(
+                ClientKeys.RECONNECT_ON_ERROR,
                 SENTINEL,
                 ClientKeys.SENTINEL_SECRET,
                 ClientKeys.SENTINEL_USERNAME,

@@ -57,6 +57,12 @@ public final class PodClients implements ClientPlacement {
                                 + "' a built-in protocol.");
             }
             requireInScope(client);
+            if (file.work(client).uncheckedWrites() && !client.arguments().get(ClientKeys.UNCHECKED_WRITES)) {
+                throw client.problem(
+                        "the client '" + client.name()
+                                + "' would write throughout each experiment, and its records would remain in the cluster",
+                        "Remove 'write', or consent with " + ClientKeys.UNCHECKED_WRITES + ": true.");
+            }
             client.protocol().validateInExistingCluster(client.address().path(), client.arguments());
         }
     }

@@ -7,13 +7,17 @@ import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.protocol.TestClients;
+import aeterna.chaos.custom.connect.PodClients;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.LedgerEvent.Notice;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.workload.LedgerKeys;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -33,6 +37,7 @@ import okhttp3.Headers;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +61,7 @@ class HttpApplicationTest {
     private final Map<Notice, String> notices = new ConcurrentHashMap<>();
     private volatile Function<RecordedRequest, MockResponse> application = this::items;
     private volatile UnaryOperator<List<String>> page = all -> all;
+    private final Set<String> masked = ConcurrentHashMap.newKeySet();
     private volatile int lifetime;
     private CustomEndpoint endpoint;
     private ClientSession session;
@@ -98,6 +104,9 @@ class HttpApplicationTest {
                     "Location",
                     "http://shop.invalid/items/" + (rows.size() - 1));
         }
+        if (path.size() > 1 && Integer.parseInt(path.get(1)) >= rows.size()) {
+            return answer(404, "");
+        }
         var body = path.size() == 1 ? page.apply(rows).toString() : rows.get(Integer.parseInt(path.get(1)));
         return answer(body.isEmpty() ? 404 : 200, body);
     }
@@ -137,7 +146,13 @@ class HttpApplicationTest {
             assertThat(read(number).readResult()).isEqualTo(Op.ReadResult.FOUND);
             assertThat(session.read(WITHIN).error()).isEmpty();
         }
-        session.endBaseline(notices::put);
+        session.endBaseline((kind, text) -> {
+            if (kind == Notice.CREDENTIAL) {
+                masked.add(text);
+            } else if (!kind.isLogin()) {
+                notices.put(kind, text);
+            }
+        });
     }
 
     @ParameterizedTest
@@ -168,21 +183,22 @@ class HttpApplicationTest {
         lifetime = 100;
         baseline(LOGIN + BY_ID);
         var before = logins.get();
-        time.pass(Duration.ofSeconds(100));
+        time.stall(Duration.ofSeconds(100));
         tokens.clear();
         assertThat(write().error()).isEmpty();
-        time.pass(Duration.ofSeconds(70));
+        time.stall(Duration.ofSeconds(70));
         assertThat(write().error()).isEmpty();
 
         Awaitility.await().atMost(WITHIN).until(() -> logins.get() == before + 2);
-        assertThat(notices).isEmpty();
+        assertThat(notices.get(Notice.SESSION_ENDED)).contains("expired during an outage");
+        assertThat(masked).contains("token-number-1", "token-number-" + (before + 1));
     }
 
     @Test
     void aDestroyedSessionIsReportedAndRepeatedLossesFail() throws Exception {
         lifetime = 100;
         baseline(LOGIN + BY_ID);
-        time.pass(Duration.ofSeconds(70));
+        time.stall(Duration.ofSeconds(70));
         tokens.clear();
         assertThat(write().error()).isEmpty();
         assertThat(notices.get(Notice.SESSION_ENDED)).contains("before it expired");
@@ -266,7 +282,7 @@ class HttpApplicationTest {
             delimiter = '|',
             value = {
                 "{\"data\": 9, \"new\": 1} | true",
-                "{\"data\": null} | true",
+                "{\"data\": null} | false",
                 "{\"data\": null, \"errors\": [1]} | false",
                 "{\"a\": 1} | false",
                 "<html> | false"
@@ -297,12 +313,12 @@ class HttpApplicationTest {
     }
 
     @Test
-    void expectReplacesWhatWouldBeLearned() throws Exception {
+    void expectTurnsNoFieldCheckOff() throws Exception {
         baseline(LOGIN + BY_ID.replace("'/items/${item}'", "{get: '/items/${item}', expect: {without: Rome}}"));
         rows.set(1, rows.get(1).replace("Oslo", "Bern"));
         rows.set(2, rows.get(2).replace("Oslo", "Rome"));
 
-        assertThat(read(0).error()).isEmpty();
+        assertThat(read(0).error()).contains("the field 'city'");
         assertThat(read(1).error()).startsWith("expected no 'Rome'");
     }
 
@@ -424,5 +440,90 @@ class HttpApplicationTest {
         application = any -> answer(200, "Please log in to see " + keys.key(0));
         assertThat(read(0).outcome()).isEqualTo(Op.Outcome.FAIL);
         assertThat(notices).containsOnlyKeys(Notice.SESSION_ENDED);
+    }
+
+    @Test
+    void anIgnoredFieldLeavesTheOthersChecked() throws Exception {
+        baseline(LOGIN + BY_ID.replace("\"city\"", "\"zip\": 1, \"city\"") + ", ignore: [city]");
+        rows.set(1, rows.get(1).replace("Oslo", "Bern"));
+        rows.set(2, rows.get(2).replace("\"zip\": 1, ", ""));
+
+        assertThat(endpoint.storedKeys(keys.prefix()))
+                .containsEntry(keys.key(0), 1)
+                .containsEntry(keys.key(1), Ledger.CORRUPTED);
+    }
+
+    @Test
+    void anIgnoredFieldMustExist() throws Exception {
+        connect(LOGIN + BY_ID + ", ignore: [town]");
+        assertThat(proof()).startsWith("'ignore' at stack.yaml:2 has 'town'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMissingRecordMustNotLookLikeAnError(boolean declared) throws Exception {
+        application = request -> {
+            var usual = items(request);
+            return usual.getCode() == 404 ? answer(500, "no such row") : usual;
+        };
+        connect(LOGIN + BY_ID + (declared ? ", notFound: {status: 500, body: no such}" : ""));
+        assertThat(proof())
+                .matches(declared ? "" : "'read' at stack.yaml:2 cannot recognise a missing record.*no such row");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/items/7, OK", "/items/new, UNKNOWN"})
+    void expectChecksAHeader(String location, Op.Outcome outcome) throws Exception {
+        application = any -> answer(302, "", "Location", location);
+        connect("write: {post: a, expect: {status: 302, header: {location: '/items/\\d+'}}}");
+        assertThat(session.writeUnchecked("k", WITHIN).outcome()).isEqualTo(outcome);
+    }
+
+    @Test
+    void aRecordWithoutAKeyIsLostIfItsIdIsAssignedAgain() throws Exception {
+        baseline(LOGIN + "write: {post: sock, save: {item: $.id}}, read: '/items/${item}', stored: sock");
+        rows.remove(5);
+        write();
+
+        assertThat(endpoint.storedKeys(keys.prefix())).hasSize(5).doesNotContainKey(keys.key(4));
+        assertThat(notices).containsOnlyKeys(Notice.IDS_REUSED);
+    }
+
+    @Test
+    void failedLoginsBackOffAndARateLimitIsTheClientsFailure() throws Exception {
+        baseline(LOGIN + BY_ID);
+        var before = logins.get();
+        application = request -> answer(
+                request.getUrl().encodedPath().equals("/login")
+                        ? (logins.incrementAndGet() > before + 2 ? 429 : 503)
+                        : 401,
+                "");
+        for (var request = 0; request < 9; request++) {
+            write();
+            time.stall(Duration.ofMillis(500));
+        }
+
+        assertThat(logins.get() - before).isEqualTo(3);
+        assertThat(notices).containsKey(Notice.MISTAKE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1970, true", "2099, false"})
+    void aCookieThatHasExpiredIsDeleted(int year, boolean deleted) {
+        var answer = new HttpAnswer(
+                200, Headers.of("Set-Cookie", "sid=x; expires=Thu, 01-Jan-" + year + " 00:00:01 GMT; path=/"), "");
+        assertThat(answer.cookies().get(0).deleted()).isEqualTo(deleted);
+    }
+
+    @Test
+    void uncheckedWritesNeedConsentInAnExistingCluster(@TempDir Path folder) throws Exception {
+        var text =
+                "stack: a\nnamespace: a\npromises: {recoveryTime: 30s, redundancyTime: 1m}\nclients: {a: {http: a, write: {post: a}%s}}";
+        var file = folder.resolve("stack.yaml");
+        PodClients.requireSupported(StackFile.read(Files.writeString(file, text.formatted(", uncheckedWrites: true"))));
+        var unasked = StackFile.read(Files.writeString(file, text.formatted("")));
+
+        assertThatThrownBy(() -> PodClients.requireSupported(unasked))
+                .hasMessageContainingAll("stack.yaml:4", "would write");
     }
 }

@@ -1,5 +1,6 @@
 package aeterna.chaos.driver.amqp;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.TlsSockets;
 import aeterna.chaos.client.http.HttpOnce;
@@ -130,5 +131,9 @@ final class AmqpBroker {
                     "the management API on port " + port.get() + " did not name the leader: " + failed.getMessage(),
                     failed);
         }
+    }
+
+    boolean reconnectsOnError() {
+        return client.get(ClientKeys.RECONNECT_ON_ERROR);
     }
 }

@@ -14,15 +14,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A connection with one channel. It connects on first use, and any failure closes it for good. One thread uses it at a time. */
+/** A connection with one channel. It connects on first use. One thread uses it at a time. */
 final class AmqpLink implements AutoCloseable {
     private static final Duration GOODBYE = Duration.ofMillis(500);
 
     private final AmqpBroker broker;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
+    private final boolean reopensChannel;
     private Channel channel;
 
+    /** Any failure closes it for good. */
     AmqpLink(AmqpBroker broker) {
+        this(broker, false);
+    }
+
+    /** @param reopensChannel whether the connection outlives an error for which the broker closes only the channel */
+    AmqpLink(AmqpBroker broker, boolean reopensChannel) {
+        this.reopensChannel = reopensChannel;
         this.broker = broker;
     }
 
@@ -46,13 +54,17 @@ final class AmqpLink implements AutoCloseable {
         try {
             if (channel == null) {
                 channel = broker.connect(socket).createChannel();
+            } else if (canReopenChannel()) {
+                channel = channel.getConnection().createChannel();
             }
             return work.on(channel);
         } catch (IOException | InterruptedException | TimeoutException | RuntimeException failed) {
             if (failed instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
             }
-            IdleConnections.discard(socket);
+            if (!canReopenChannel()) {
+                IdleConnections.discard(socket);
+            }
             throw new IOException(done.isDone() ? "no response within " + Words.of(within) : describe(failed), failed);
         } finally {
             done.complete(true);
@@ -76,8 +88,15 @@ final class AmqpLink implements AutoCloseable {
                 : String.valueOf(failed.getMessage());
     }
 
+    private boolean canReopenChannel() {
+        return reopensChannel
+                && channel != null
+                && !channel.isOpen()
+                && channel.getConnection().isOpen();
+    }
+
     boolean isOpen() {
-        return channel != null && channel.isOpen() && !socket.isClosed();
+        return channel != null && (channel.isOpen() || canReopenChannel()) && !socket.isClosed();
     }
 
     /** Closes in order if it can, so that the broker processes what was sent and logs no warning. */

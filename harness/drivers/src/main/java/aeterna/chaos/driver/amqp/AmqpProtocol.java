@@ -2,6 +2,7 @@ package aeterna.chaos.driver.amqp;
 
 import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.ClientDraft;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointSpec;
@@ -76,7 +77,14 @@ public record AmqpProtocol() implements ClientProtocol {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(QUEUE_TYPE, QUEUE_PREFIX, CONFIRMS, PERSISTENT, MANDATORY, MANAGEMENT_PORT);
+        return List.of(
+                QUEUE_TYPE,
+                QUEUE_PREFIX,
+                CONFIRMS,
+                PERSISTENT,
+                MANDATORY,
+                MANAGEMENT_PORT,
+                ClientKeys.RECONNECT_ON_ERROR);
     }
 
     @Override

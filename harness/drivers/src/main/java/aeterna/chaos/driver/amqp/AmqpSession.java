@@ -76,9 +76,11 @@ final class AmqpSession implements ClientSession {
         try {
             var link = idleLink();
             link = link != null ? link : connect(within, left);
-            var reply = link.call(within, left.get(), work);
-            idle.release(link);
-            return reply;
+            try {
+                return link.call(within, left.get(), work);
+            } finally {
+                idle.release(link);
+            }
         } catch (IOException failed) {
             return Reply.unknown(failed.getMessage());
         } catch (InterruptedException stopped) {
@@ -96,7 +98,7 @@ final class AmqpSession implements ClientSession {
         try {
             var link = idleLink();
             if (link == null) {
-                link = new AmqpLink(broker);
+                link = new AmqpLink(broker, !broker.reconnectsOnError());
                 link.call(within, left.get(), channel -> true);
             }
             return link;

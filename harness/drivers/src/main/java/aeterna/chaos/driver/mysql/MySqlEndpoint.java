@@ -7,6 +7,7 @@ import static aeterna.chaos.driver.mysql.MySqlServer.orIfNoTable;
 import static aeterna.chaos.driver.mysql.MySqlServer.select;
 import static aeterna.chaos.driver.mysql.MySqlServer.update;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.CustomEndpoint;
@@ -40,7 +41,8 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
     public ClientSession open(Op.Connection connection) throws SQLException {
         // Clusters require a primary key. Keys are not unique, so that a write that a proxy repeats can be detected.
         server.createTable(TABLE, "id bigint auto_increment primary key, `key` varbinary(255) not null, index (`key`)");
-        return new MySqlSession(server, new IdleConnections<>(connection));
+        return new MySqlSession(
+                server, new IdleConnections<>(connection, server.client().get(ClientKeys.RECONNECT_ON_ERROR)));
     }
 
     @Override
@@ -191,7 +193,7 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
                 idle.release(database);
                 return reply;
             } catch (SQLException failure) {
-                IdleConnections.discard(database);
+                idle.releaseAfterError(database, IdleConnections.isBroken(database, failure));
                 return MySqlErrors.failed(failure);
             }
         }

@@ -64,7 +64,7 @@ public record MySqlProtocol() implements ClientProtocol {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(ClientKeys.RISK_REPLICATION, SESSION_VARIABLES, CREATE_DATABASE);
+        return List.of(ClientKeys.RISK_REPLICATION, ClientKeys.RECONNECT_ON_ERROR, SESSION_VARIABLES, CREATE_DATABASE);
     }
 
     @Override

@@ -183,4 +183,17 @@ class MySqlProtocolTest extends ProtocolContract {
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining(reason);
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 1"})
+    void aConnectionToAReadOnlyServerIsKeptByDefault(boolean reconnects, int connections) throws Exception {
+        try (var session = endpointWith(", sessionVariables: {a: 1}, reconnectOnError: " + reconnects)
+                .open(Op.Connection.REUSED)) {
+            mysql.tableError = 1290;
+            session.write("a", DEADLINE);
+            mysql.statements.clear();
+            session.write("b", DEADLINE);
+        }
+        assertThat(mysql.statements).filteredOn("set session a = 1"::equals).hasSize(connections);
+    }
 }

@@ -1,0 +1,23 @@
+package aeterna.chaos.simulation.http;
+
+/** What the fault does that must be BROKEN. */
+public enum AppDefect {
+    NONE,
+    LOST_ROWS,
+    /** The newest rows are lost, and their ids are assigned again. */
+    REUSED_IDS,
+    UNDONE_PAYMENTS,
+    LOST_LINES,
+    EMPTIED_FIELD,
+    CHANGED_FIELD,
+    /** A value changes that the server assigned, and that differs from record to record. */
+    CHANGED_INVOICE,
+    /** New records are acknowledged, and stored without a field. */
+    FIELD_NOT_STORED,
+    SWAPPED_ROWS,
+    INCOMPLETE_POD,
+    NO_LOGIN,
+    LATE_LOGIN,
+    NO_WRITES,
+    LONG_OUTAGE
+}

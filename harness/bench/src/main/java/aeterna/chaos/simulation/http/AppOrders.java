@@ -1,0 +1,110 @@
+package aeterna.chaos.simulation.http;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The database of a generated application. Times are in seconds. */
+final class AppOrders {
+    private final GeneratedApp app;
+    private final List<StoredOrder> rows = new ArrayList<>();
+    private boolean faulted;
+
+    private static final class StoredOrder {
+        String ref;
+        String address;
+        List<String> lines = List.of("socks", "boots");
+        int invoice;
+        int views;
+        double created;
+        double paid = Double.POSITIVE_INFINITY;
+        boolean lost;
+        boolean onEveryPod = true;
+    }
+
+    AppOrders(GeneratedApp app) {
+        this.app = app;
+    }
+
+    int create(String ref, double now) {
+        var row = new StoredOrder();
+        row.ref = ref;
+        row.address = app.has(AppTrait.NORMALISED_TEXT) ? "mill lane" : "Mill Lane";
+        if (faulted && app.defect() == AppDefect.FIELD_NOT_STORED) {
+            row.address = null;
+        }
+        row.invoice = ref.hashCode();
+        row.created = now;
+        rows.add(row);
+        return rows.size() - 1;
+    }
+
+    void pay(int id, double now) {
+        rows.get(id).paid = now + (app.has(AppTrait.LAGGING_REPLICA) ? 0.5 : 0);
+    }
+
+    /** Damages the newest rows, as a failover does. */
+    void fault() {
+        faulted = true;
+        var newest = rows.subList(rows.size() - app.damaged(), rows.size());
+        switch (app.defect()) {
+            case LOST_ROWS -> newest.forEach(row -> row.lost = true);
+            case REUSED_IDS -> newest.clear();
+            case UNDONE_PAYMENTS -> newest.forEach(row -> row.paid = Double.POSITIVE_INFINITY);
+            case LOST_LINES -> newest.forEach(row -> row.lines = List.of("socks"));
+            case EMPTIED_FIELD -> newest.forEach(row -> row.address = null);
+            case CHANGED_FIELD -> newest.forEach(row -> row.address = "High Street");
+            case CHANGED_INVOICE -> newest.forEach(row -> row.invoice++);
+            case SWAPPED_ROWS -> Collections.swap(rows, rows.size() - 1, rows.size() - 1 - app.damaged());
+            case INCOMPLETE_POD -> newest.forEach(row -> row.onEveryPod = false);
+            default -> {}
+        }
+    }
+
+    List<String> recent() {
+        return rows.subList(Math.max(0, rows.size() - 5), rows.size()).stream()
+                .map(row -> row.ref)
+                .toList();
+    }
+
+    Optional<Map<String, Object>> read(int id, boolean onLastPod, double now) {
+        if (id >= rows.size() || rows.get(id).lost || (onLastPod && !rows.get(id).onEveryPod)) {
+            return Optional.empty();
+        }
+        var row = rows.get(id);
+        row.views++;
+        var cached = app.has(AppTrait.CACHE) && !faulted;
+        var lines = new ArrayList<>(row.lines);
+        Collections.rotate(lines, app.has(AppTrait.UNORDERED_LINES) ? row.views : 0);
+        var fields = new LinkedHashMap<String, Object>();
+        fields.put("id", id);
+        fields.put("ref", row.ref);
+        fields.put("address", row.address);
+        fields.put("lines", lines.stream().map(sku -> Map.of("sku", sku)).toList());
+        fields.put("status", now >= row.paid ? "paid" : "new");
+        fields.put("due", cached ? "2030-01-01T10:00:00+01:00" : "2030-01-01T09:00:00.000Z");
+        fields.put("price", cached ? "10.5" : "10.50");
+        fields.put("note", cached ? "" : null);
+        fields.put("invoice", row.invoice);
+        for (var trait : app.traits()) {
+            switch (trait) {
+                case TIMESTAMPS ->
+                    fields.put(
+                            "updatedAt",
+                            Instant.ofEpochMilli((long) (1000 * (now >= row.paid ? row.paid : row.created)))
+                                    .toString());
+                case VIEW_COUNTER -> fields.put("views", row.views);
+                case EXPIRING_LINK -> fields.put("cancelUrl", now - row.created < 15 ? "/cancel" : null);
+                case BACKGROUND_JOB -> fields.put("mailed", now - row.created > 1);
+                case PERIODIC_JOB -> fields.put("rank", (int) now / 17);
+                default -> {}
+            }
+        }
+        fields.values().removeIf(value -> value == null && app.has(AppTrait.OMITS_EMPTY_FIELDS));
+        return Optional.of(fields);
+    }
+}

@@ -1,0 +1,55 @@
+package aeterna.chaos.simulation.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.mutation.SimulatedRuns;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class GeneratedAppsTest {
+    @TempDir
+    private Path folder;
+
+    private History run(GeneratedApp app) {
+        return AppExperiment.run(app, new SimulatedRuns(folder));
+    }
+
+    @ParameterizedTest
+    @EnumSource(AppDefect.class)
+    void theFirstApplicationWithEachDefectGetsItsVerdict(AppDefect defect) {
+        var app = LongStream.range(1, 10_000)
+                .mapToObj(GeneratedApp::of)
+                .filter(one -> one.defect() == defect)
+                .findFirst()
+                .orElseThrow();
+        assertThat(run(app).judged().verdict()).as("%s", app).isEqualTo(app.sound() ? Verdict.HELD : Verdict.BROKEN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RAILS", "EXPRESS", "GO"})
+    void allOrdinaryTraitsTogetherAreHeld(WebFramework framework) {
+        var judged = run(new GeneratedApp(
+                        framework, EnumSet.complementOf(EnumSet.of(AppTrait.UNCHECKED_WRITES)), AppDefect.NONE, 0))
+                .judged();
+        assertThat(judged.verdict()).as(judged.because()).isEqualTo(Verdict.HELD);
+    }
+
+    @Test
+    void aReusedIdIsALossAndNoOutage() {
+        var history = run(new GeneratedApp(WebFramework.GO, Set.of(), AppDefect.REUSED_IDS, 8));
+        assertThat(history.all(Finding.class)
+                        .filter(finding -> finding.verdict() != Verdict.HELD)
+                        .map(Finding::reason))
+                .containsExactly(Reason.DATA_LOST);
+    }
+}

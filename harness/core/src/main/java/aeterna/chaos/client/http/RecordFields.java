@@ -1,0 +1,191 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.Placeholder;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import tools.jackson.databind.JsonNode;
+
+/** Reduces the record in a response to one checksum for each field, so that its size does not matter. Thread-safe. */
+final class RecordFields {
+    /** Further fields share one checksum. */
+    static final int MOST_FIELDS = 200;
+
+    private static final Pattern DIGIT = Pattern.compile("\\d");
+    private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,30}\\.\\d{1,30}(E-?\\d{1,2})?");
+    private static final Pattern TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)[T ](\\d\\d:\\d\\d:\\d\\d)(?:\\.\\d+)?(Z|[+-]\\d\\d:\\d\\d)?");
+
+    /** A key such as an id or a date, which would give each record fields of its own. */
+    private static final Pattern DATA_KEY = Pattern.compile("\\d.*|.*\\d{3}.*|.{65,}");
+
+    /** Shorter text occurs in a page by chance. */
+    private static final int SHORTEST_TEXT = 3;
+
+    private final List<String> ignored;
+    private final List<Placeholder> keyForms;
+    private final Map<String, Set<String>> written = new LinkedHashMap<>();
+    private final Map<String, RecordField> fields = new LinkedHashMap<>();
+
+    /** @param written whether the write sends a field of that name */
+    record RecordField(int index, String path, boolean written) {}
+
+    RecordFields(HttpPlan plan) {
+        ignored = plan.read().orElseThrow().ignored();
+        keyForms = plan.sentBy(plan.write());
+        for (var step : plan.write()) {
+            step.form().forEach(this::addWritten);
+            // A placeholder outside a string would not parse.
+            step.body()
+                    .ifPresent(body -> leaves(
+                            "",
+                            "",
+                            HttpAnswer.parse(body.replaceAll("(\"\\s*:\\s*)(\\$\\{[\\w-]+})", "$1\"$2\"")),
+                            (path, name, value) -> addWritten(name, value)));
+        }
+    }
+
+    /** A saved value, such as the user's id, may differ after the next login. */
+    private void addWritten(String name, String template) {
+        if (Placeholder.names(template).isEmpty()) {
+            written.computeIfAbsent(name, any -> new LinkedHashSet<>()).add(template);
+        }
+    }
+
+    synchronized List<RecordField> all() {
+        return List.copyOf(fields.values());
+    }
+
+    /** The ignored names that a response lacks. */
+    List<String> ignoredInVain(HttpAnswer answer) {
+        var json = answer.json();
+        return ignored.stream()
+                .filter(name -> json.isContainer() ? json.findValue(name) == null : !written.containsKey(name))
+                .toList();
+    }
+
+    /** @param proof text that only this key's record contains */
+    FieldSums of(String key, String proof, HttpAnswer answer, JsonNode json) {
+        var sums = new FieldSums();
+        if (json.isContainer()) {
+            var forms = keyForms.stream().map(form -> form.of(key)).toList();
+            leaves("", "", unwrapped(json, proof), (path, name, value) -> {
+                var text = canonical(withoutKey(value, forms));
+                sums.add(
+                        field(withoutKey(path, forms), name),
+                        checksum(text),
+                        DIGIT.matcher(text).find());
+            });
+        } else {
+            addPage(sums, key, answer.body().toLowerCase(Locale.ROOT));
+        }
+        return sums;
+    }
+
+    /** A page has no fields, but shows the text that was written. */
+    private void addPage(FieldSums sums, String key, String page) {
+        written.forEach((name, templates) -> templates.stream()
+                .filter(text -> !ignored.contains(name)
+                        && text.length() >= SHORTEST_TEXT
+                        && hasWord(page, Placeholder.fill(text, key).toLowerCase(Locale.ROOT)))
+                .forEach(text ->
+                        sums.add(field(templates.size() > 1 ? name + "=" + text : name, name), checksum(text), false)));
+    }
+
+    /** "unpaid" does not show "paid". */
+    private static boolean hasWord(String page, String word) {
+        var at = page.indexOf(word);
+        while (at > 0 && Character.isLetter(page.charAt(at - 1))) {
+            at = page.indexOf(word, at + 1);
+        }
+        return at >= 0;
+    }
+
+    private synchronized RecordField field(String path, String name) {
+        var fits = fields.size() < MOST_FIELDS || fields.containsKey(path);
+        return fields.computeIfAbsent(
+                fits ? path : "(further fields)",
+                own -> new RecordField(fields.size(), own, fits && written.containsKey(name)));
+    }
+
+    /** The record without the envelope or list around it, whose other contents are not stored with it. */
+    private JsonNode unwrapped(JsonNode node, String proof) {
+        var isRecord = node.has("id")
+                || node.properties().stream()
+                        .anyMatch(field -> field.getValue().isValueNode() && written.containsKey(field.getKey()));
+        var inner =
+                node.valueStream().filter(child -> (child.isContainer() || node.isArray()) && contains(child, proof));
+        return isRecord
+                ? node
+                : inner.max(Comparator.comparingInt(child -> child.toString().length()))
+                        .map(child -> unwrapped(child, proof))
+                        .orElse(node);
+    }
+
+    private static boolean contains(JsonNode node, String text) {
+        return node.isContainer()
+                ? node.valueStream().anyMatch(child -> contains(child, text))
+                : node.asString("").contains(text);
+    }
+
+    private interface LeafVisitor {
+        void visit(String path, String name, String value);
+    }
+
+    private void leaves(String path, String name, JsonNode node, LeafVisitor visitor) {
+        if (node.isArray()) {
+            node.forEach(element -> leaves(path, name, element, visitor));
+        } else if (node.isObject()) {
+            node.forEachEntry((key, value) -> {
+                if (!ignored.contains(key)) {
+                    leaves(
+                            (path.isEmpty() ? "" : path + ".")
+                                    + (DATA_KEY.matcher(key).matches() ? "*" : key),
+                            key,
+                            value,
+                            visitor);
+                }
+            });
+        } else if (!name.isEmpty()) {
+            visitor.visit(path, name, node.isNull() ? "" : node.asString());
+        }
+    }
+
+    private static String withoutKey(String text, List<String> forms) {
+        return forms.stream().reduce(text, (rest, form) -> rest.replace(form, "*"));
+    }
+
+    /** A cache and a database spell the same number or time differently. */
+    private static String canonical(String text) {
+        if (DECIMAL.matcher(text).matches()) {
+            return new BigDecimal(text).stripTrailingZeros().toPlainString();
+        }
+        var time = TIME.matcher(text);
+        try {
+            return time.matches()
+                    ? OffsetDateTime.parse(time.group(1) + "T" + time.group(2) + Objects.toString(time.group(3), "Z"))
+                            .toInstant()
+                            .toString()
+                    : text;
+        } catch (DateTimeException noTime) {
+            return text;
+        }
+    }
+
+    private static int checksum(String text) {
+        var sum = new CRC32();
+        sum.update(text.getBytes(StandardCharsets.UTF_8));
+        return (int) sum.getValue();
+    }
+}
