@@ -4,22 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.gate.Baseline;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The gate's error rates with the noise of a slow host. */
+/** The gate's error rates with the noise of a steady host. {@code ./chaos bench gate} uses a slow one. */
 class GateSimulationTest {
     private static GateSimulation simulation(GateSimulation.NoiseModel noise) {
-        return new GateSimulation(GateSimulation.slowHost(), noise, name -> Duration.ofSeconds(90));
+        return new GateSimulation(
+                Baseline.read(Path.of(
+                                System.getProperty("chaos.home"), "harness/bench/src/test/resources/steady-host.json"))
+                        .orElseThrow(),
+                noise,
+                name -> Duration.ofSeconds(90));
     }
 
     @ParameterizedTest
     @EnumSource
     void anUnchangedSystemPassesWithFewTrials(GateSimulation.NoiseModel noise) {
-        var gates = simulation(noise).run(1_000, 1, List.of(), Duration.ZERO);
+        var gates = simulation(noise).run(300, 1, List.of(), Duration.ZERO);
         assertThat(gates.share(0)).isGreaterThanOrEqualTo(0.95);
         assertThat(gates.duration(0.5)).isLessThanOrEqualTo(Duration.ofMinutes(20));
         assertThat(gates.duration(0.99)).isLessThanOrEqualTo(Duration.ofMinutes(40));
@@ -34,7 +40,7 @@ class GateSimulationTest {
                 .toList();
         assertThat(killed).hasSize(1);
         for (var slower : List.of(killed, simulation.failovers())) {
-            assertThat(simulation.run(200, 1, slower, Duration.ofSeconds(5)).share(1))
+            assertThat(simulation.run(100, 1, slower, Duration.ofSeconds(5)).share(1))
                     .as("%s", slower)
                     .isGreaterThanOrEqualTo(0.8);
         }

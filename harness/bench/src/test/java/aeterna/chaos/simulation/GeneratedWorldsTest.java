@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first worlds of {@code ./chaos bench judge}, and the shrunk test cases that it printed. */
 class GeneratedWorldsTest {
-    /** About a minute of one CPU. */
-    private static final int WORLDS = 500;
+    /** {@code .ci/full} judges more. */
+    private static final int WORLDS = 250;
 
     @Test
     void verdictsMatchTheGroundTruthAndWorseNeverPasses() {

@@ -90,7 +90,9 @@ final class EarlyVerdict {
             }
         }
         var due = Collections.min(List.of(limit(promise).minus(measured), LONGEST_INTERVAL));
-        judgeAfter(Collections.max(List.of(due, time.since(now).multipliedBy(PAUSE_PER_EFFORT))), promise);
+        // An outage that the host may explain can last until the timeout, and each further check costs more.
+        var overdue = measured.minus(limit(promise)).dividedBy(2);
+        judgeAfter(Collections.max(List.of(due, overdue, time.since(now).multipliedBy(PAUSE_PER_EFFORT))), promise);
     }
 
     /**

@@ -14,7 +14,8 @@ public final class AnswerTraits {
 
     private static final Pattern URL_PART = Pattern.compile("[^/?&=#;]+");
     private static final Pattern WORDS = Pattern.compile("([A-Z]?[a-z]++|[_.+-]|%20){1,20}");
-    private static final Pattern SUCCESS = Pattern.compile("(?i)true|ok|success");
+    private static final Pattern FAILURE = Pattern.compile("(?i)false|error|fail(ed|ure)?");
+    private static final Set<String> NO_ERROR = Set.of("", "null", "false", "0", "\"\"", "{}", "[]");
 
     private AnswerTraits() {}
 
@@ -33,9 +34,9 @@ public final class AnswerTraits {
                     .forEach(name -> traits.add("a value in '" + name + "'"));
             Stream.of("success", "ok", "status")
                     .filter(name -> json.path(name).isValueNode()
-                            && SUCCESS.matcher(json.path(name).asString()).matches())
-                    .forEach(name -> traits.add("a success in '" + name + "'"));
-            if (json.isObject() && json.path("error").toString().matches("|null|false|0|\"\"|\\{}|\\[]")) {
+                            && !FAILURE.matcher(json.path(name).asString()).matches())
+                    .forEach(name -> traits.add("no failure in '" + name + "'"));
+            if (json.isObject() && NO_ERROR.contains(json.path("error").toString())) {
                 traits.add("no 'error'");
             }
         }

@@ -130,7 +130,9 @@ public final class HttpReadBack {
                 keys.size(),
                 key -> fetched.put(
                         key,
-                        key.equals(written) ? records.fetch(source, key) : records.unwritten(source, key, written)));
+                        key.equals(written)
+                                ? records.fetchUncompared(source, key)
+                                : records.unwritten(source, key, written)));
         var seen = new HashMap<String, KeySighting>();
         fetched.forEach((key, one) -> seen.put(key, matcher.sighting(one.text(), key)));
         if (seen.get(written).corrupted(seen.get(neverWritten))) {
@@ -154,6 +156,8 @@ public final class HttpReadBack {
     /** Whether the answer for a key names it. */
     public boolean names(RecordSource source, String key) throws IOException {
         return records.readable(key)
-                && matcher.sighting(records.fetch(source, key).text(), key).mentions() > 0;
+                && matcher.sighting(records.fetchUncompared(source, key).text(), key)
+                                .mentions()
+                        > 0;
     }
 }

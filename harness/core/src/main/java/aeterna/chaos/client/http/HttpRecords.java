@@ -226,8 +226,19 @@ public final class HttpRecords {
         return reused;
     }
 
-    /** Reads a key for the ledger. A maintenance page says nothing about the record, so it is an error. */
+    /** Reads a key for the ledger. */
     FetchedRecord fetch(RecordSource source, String key) throws IOException {
+        // A write without an acknowledgement may have stopped halfway.
+        return fetch(source, key, !unacknowledged.contains(key));
+    }
+
+    /** Reads a key for a health check, which cannot wait until the record's fields have settled. */
+    FetchedRecord fetchUncompared(RecordSource source, String key) throws IOException {
+        return fetch(source, key, false);
+    }
+
+    /** A maintenance page says nothing about the record, so it is an error. */
+    private FetchedRecord fetch(RecordSource source, String key, boolean compared) throws IOException {
         if (!readable(key)) {
             throw new IOException("the values that the write of " + key + " saved are no longer known");
         }
@@ -248,8 +259,7 @@ public final class HttpRecords {
             if (error.isPresent()) {
                 throw new IOException(error.get());
             }
-            // A write without an acknowledgement may have stopped halfway.
-            var change = change(asked, key, json).filter(any -> !unacknowledged.contains(key));
+            var change = change(asked, key, json).filter(any -> compared);
             change.ifPresent(found -> report(found, asked));
             return change.isPresent() && writtenInSteps
                     ? lost

@@ -5,6 +5,7 @@ import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.time.Clock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,12 +115,8 @@ final class RecordChanges {
     /** Returns the fields that cannot be compared, because they keep changing. */
     synchronized List<String> endBaseline() {
         judging = true;
-        var oldest = baseline.stream().mapToLong(AgedReading::age).max().orElse(0);
+        var readings = matureReadings();
         for (var field : fields.all()) {
-            var readings = baseline.stream()
-                    .filter(one -> !moving.containsKey(field) || one.age() >= oldest / 2)
-                    .map(AgedReading::sums)
-                    .toList();
             if (readings.size() >= LEAST_READINGS
                     && readings.stream()
                             .allMatch(one -> one.has(field)
@@ -130,6 +127,20 @@ final class RecordChanges {
         return moving.keySet().stream()
                 .filter(field -> !settled.containsKey(field))
                 .map(RecordField::path)
+                .toList();
+    }
+
+    /** Those of the older half of the ages, which lag and background jobs no longer affect. */
+    private List<FieldSums> matureReadings() {
+        var byAge = baseline.stream()
+                .sorted(Comparator.comparingLong(AgedReading::age).reversed())
+                .toList();
+        var mature = byAge.stream()
+                .filter(one -> one.age() >= byAge.get(0).age() / 2)
+                .count();
+        return byAge.stream()
+                .limit(Math.max(LEAST_READINGS, mature))
+                .map(AgedReading::sums)
                 .toList();
     }
 
@@ -165,7 +176,7 @@ final class RecordChanges {
                 .orElseGet(() -> unsettled(field, now) && !now.hasDigits(field));
     }
 
-    /** Whether the first reading came from a replica that began to lag after the baseline. */
+    /** Whether the first reading came from a replica that lagged, as it rarely does. */
     private boolean caughtUp(FieldSums first, FieldSums now) {
         return settled.keySet().stream()
                 .anyMatch(field -> !moving.containsKey(field) && unsettled(field, first) && !unsettled(field, now));
