@@ -133,7 +133,9 @@ public final class HttpRecords {
         if (current.needsFirstReading(key)) {
             time.at(time.nanos(), () -> {
                 if (lags.getAsBoolean()) {
-                    time.at(time.nanos() + REPLICATION.toNanos(), lags::getAsBoolean);
+                    time.at(time.nanos() + REPLICATION.toNanos(), () -> {
+                        var unused = lags.getAsBoolean();
+                    });
                 }
             });
         }
