@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public record GeneratedApp(WebFramework framework, Set<AppTrait> traits, AppDefect defect, int damaged) {
     public static GeneratedApp of(long seed) {
         var random = new SplittableRandom(seed);
-        var framework = WebFramework.values()[random.nextInt(WebFramework.values().length)];
+        var framework = List.of(WebFramework.values()).get(random.nextInt(WebFramework.values().length));
         var traits = EnumSet.allOf(AppTrait.class);
         traits.removeIf(trait -> random.nextInt(10) >= (trait == AppTrait.LOGIN ? 7 : 3));
         var sound = new GeneratedApp(framework, traits, AppDefect.NONE, 0);
