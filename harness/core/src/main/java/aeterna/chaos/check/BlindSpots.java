@@ -40,7 +40,7 @@ public final class BlindSpots {
             UnusedDependencies.note(history).ifPresent(notes::add);
             spots.errors(clients).ifPresent(notes::add);
             spots.slowResponses(clients).ifPresent(notes::add);
-            HalfOpenConnections.note(history).ifPresent(notes::add);
+            TimedOutConnections.note(history).ifPresent(notes::add);
         }
         if (spots.promised("isolation").findAny().isPresent()) {
             notes.add("isolation not tested for predicate reads");

@@ -69,7 +69,7 @@ class BlindSpotsTest {
                     .ok(110, 700)
                     .end()
                     .history();
-            assertThat(HalfOpenConnections.note(history).isPresent()).isEqualTo(latency.equals(reusing.deadline()));
+            assertThat(TimedOutConnections.note(history).isPresent()).isEqualTo(latency.equals(reusing.deadline()));
         }
     }
 }

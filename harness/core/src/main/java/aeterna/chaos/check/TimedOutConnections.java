@@ -5,8 +5,8 @@ import aeterna.chaos.model.Op;
 import java.util.Optional;
 
 /** Notes that a client recovered only because its deadline ended a silent connection. Many libraries have no timeout by default. */
-final class HalfOpenConnections {
-    private HalfOpenConnections() {}
+final class TimedOutConnections {
+    private TimedOutConnections() {}
 
     /** A pod that dies has its connections reset. A node that fails sends nothing. */
     static Optional<String> note(History history) {
