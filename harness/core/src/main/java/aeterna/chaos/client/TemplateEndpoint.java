@@ -258,9 +258,6 @@ public final class TemplateEndpoint implements CustomEndpoint {
                 return found.containsValue(false) && reader.dropForeignSession()
                         ? back.find(source(reader, http), keys)
                         : found;
-            } catch (IOException unread) {
-                reader.dropForeignSession();
-                throw unread;
             }
         });
     }

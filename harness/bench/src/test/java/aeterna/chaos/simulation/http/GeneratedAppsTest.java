@@ -32,7 +32,12 @@ class GeneratedAppsTest {
                 .filter(one -> one.defect() == defect)
                 .findFirst()
                 .orElseThrow();
-        assertThat(run(app).judged().verdict()).as("%s", app).isEqualTo(app.sound() ? Verdict.HELD : Verdict.BROKEN);
+        // A client without a session retries until it is rate-limited, which is its own failure.
+        var lockedOut =
+                defect == AppDefect.NO_LOGIN && app.has(AppTrait.SESSIONS_LOST) && app.has(AppTrait.LOGIN_LIMIT);
+        assertThat(run(app).judged().verdict())
+                .as("%s", app)
+                .isEqualTo(app.sound() ? Verdict.HELD : lockedOut ? Verdict.VOID : Verdict.BROKEN);
     }
 
     @ParameterizedTest
