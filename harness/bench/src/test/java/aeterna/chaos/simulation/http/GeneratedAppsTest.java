@@ -42,9 +42,13 @@ class GeneratedAppsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"RAILS", "EXPRESS", "GO"})
-    void allOrdinaryTraitsTogetherAreHeld(WebFramework framework) {
+    void ordinaryTraitsTogetherAreHeld(WebFramework framework) {
+        // A request limit can keep the replicas from being sampled, which is VOID.
         var judged = run(new GeneratedApp(
-                        framework, EnumSet.complementOf(EnumSet.of(AppTrait.UNCHECKED_WRITES)), AppDefect.NONE, 0))
+                        framework,
+                        EnumSet.complementOf(EnumSet.of(AppTrait.UNCHECKED_WRITES, AppTrait.REQUEST_LIMIT)),
+                        AppDefect.NONE,
+                        0))
                 .judged();
         assertThat(judged.verdict()).as(judged.because()).isEqualTo(Verdict.HELD);
     }
