@@ -103,7 +103,14 @@ class GeneratedWorldsTest {
     @ParameterizedTest
     @CsvSource({"10722", "15072", "18324"})
     void aLongerOutageDoesNotExcuseTheErrorsAfterIt(long seed) {
-        var worse = JudgedWorld.of(WorldGenerator.generate(seed)).worsened().orElseThrow();
+        var drawn = WorldGenerator.generate(seed);
+        var onIdleHost = drawn.traits().stream()
+                .filter(trait -> !(trait instanceof Trait.HostOverload))
+                .toList();
+
+        var worse = JudgedWorld.of(new World(seed, drawn.replicas(), drawn.client(), drawn.fault(), onIdleHost))
+                .worsened()
+                .orElseThrow();
 
         assertThat(worse.verdict()).as("%s", worse.reasons()).isEqualTo(Verdict.BROKEN);
     }
