@@ -7,7 +7,10 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"runtime"
+	"syscall"
 	"time"
+	"unsafe"
 
 	"github.com/mdlayher/netlink"
 	"golang.org/x/sys/unix"
@@ -76,35 +79,72 @@ func runDelay(args []string, _ io.Writer) error {
 	if err := bindQueue(conn, uint16(queue)); err != nil {
 		return fmt.Errorf("%s: queue %d: %w", source, queue, err)
 	}
-	pending := make(chan queuedPacket, maxQueueLength)
-	go releaseInOrder(pending, func(last uint32) { conn.Send(acceptVerdict(uint16(queue), last)) })
+	socket, err := conn.SyscallConn()
+	if err != nil {
+		return err
+	}
+	// A second processor would wait in Go's network poller, and wake up for each packet.
+	runtime.GOMAXPROCS(1)
+	var failed error
+	err = socket.Control(func(fd uintptr) { failed = delayPackets(fd, uint16(queue), latency, jitter) })
+	return errors.Join(err, failed)
+}
+
+// delayPackets uses raw system calls on one thread. With goroutines and timers, Go's scheduler wakes several threads
+// for each packet, which takes the CPU from the stack under test.
+func delayPackets(socket uintptr, queue uint16, latency, jitter time.Duration) error {
+	var pending []queuedPacket
+	buffer := make([]byte, 1<<16)
 	for {
-		messages, err := receiveQueued(conn)
+		wait := time.Hour
+		if len(pending) > 0 {
+			wait = max(0, time.Until(pending[0].due))
+		}
+		ids, err := receiveQueued(socket, buffer, wait)
 		if err != nil {
 			return err
 		}
-		for _, message := range messages {
-			id, ok := packetID(message)
-			if !ok {
-				continue
+		now := time.Now()
+		for _, id := range ids {
+			pending = append(pending, queuedPacket{id, now.Add(latency - jitter + rand.N(2*jitter+1))})
+		}
+		if due := countDue(pending, now); due > 0 {
+			if err := acceptUpTo(socket, queue, pending[due-1].id); err != nil {
+				return err
 			}
-			wait := latency
-			if jitter > 0 {
-				wait += rand.N(2*jitter) - jitter
-			}
-			pending <- queuedPacket{id, time.Now().Add(wait)}
+			pending = pending[due:]
 		}
 	}
 }
 
-// receiveQueued ignores the error for a verdict on packets that are gone. The kernel drops all waiting packets whenever any hook
-// of the packet filter is removed, as at the end of another network fault.
-func receiveQueued(conn *netlink.Conn) ([]netlink.Message, error) {
-	messages, err := conn.Receive()
-	if errors.Is(err, unix.ENOENT) {
-		return nil, nil
+// receiveQueued returns the ids of the next packets, or none after the wait or a signal.
+func receiveQueued(socket uintptr, buffer []byte, wait time.Duration) ([]uint32, error) {
+	poll := unix.PollFd{Fd: int32(socket), Events: unix.POLLIN}
+	timeout := unix.NsecToTimespec(wait.Nanoseconds())
+	_, _, errno := unix.RawSyscall6(unix.SYS_PPOLL, uintptr(unsafe.Pointer(&poll)), 1, uintptr(unsafe.Pointer(&timeout)), 0, 0, 0)
+	var length uintptr
+	if errno == 0 && poll.Revents != 0 {
+		length, _, errno = unix.RawSyscall(unix.SYS_READ, socket, uintptr(unsafe.Pointer(&buffer[0])), uintptr(len(buffer)))
 	}
-	return messages, err
+	if errno.Temporary() {
+		return nil, nil
+	} else if errno != 0 {
+		return nil, errno
+	}
+	messages, err := syscall.ParseNetlinkMessage(buffer[:length])
+	var ids []uint32
+	for _, message := range messages {
+		if id, ok := packetID(message); ok {
+			ids = append(ids, id)
+		} else if message.Header.Type == unix.NLMSG_ERROR {
+			// ENOENT answers a verdict on packets that are gone. The kernel drops all waiting packets whenever any
+			// hook of the packet filter is removed, as at the end of another network fault.
+			if refusal := unix.Errno(-binary.NativeEndian.Uint32(message.Data)); refusal != unix.ENOENT {
+				return nil, refusal
+			}
+		}
+	}
+	return ids, err
 }
 
 // queuedPacket waits in the kernel until it is due.
@@ -113,34 +153,14 @@ type queuedPacket struct {
 	due time.Time
 }
 
-// releaseInOrder accepts packets in their order of arrival, whatever the jitter. TCP would treat reordering as packet
-// loss.
-func releaseInOrder(pending <-chan queuedPacket, accept func(last uint32)) {
-	for next := range pending {
-		for waits := true; waits; {
-			time.Sleep(time.Until(next.due))
-			var last queuedPacket
-			last, next, waits = drainDue(next, pending)
-			accept(last.id)
+// countDue keeps packets in their order of arrival, whatever the jitter. TCP would treat reordering as packet loss.
+func countDue(pending []queuedPacket, now time.Time) int {
+	for count, packet := range pending {
+		if packet.due.After(now) {
+			return count
 		}
 	}
-}
-
-// drainDue takes the packets that are also due from the channel. It returns the last of them, and the first that is not
-// due, if any.
-func drainDue(last queuedPacket, pending <-chan queuedPacket) (due, next queuedPacket, waits bool) {
-	now := time.Now()
-	for {
-		select {
-		case next, open := <-pending:
-			if !open || next.due.After(now) {
-				return last, next, open
-			}
-			last = next
-		default:
-			return last, queuedPacket{}, false
-		}
-	}
+	return len(pending)
 }
 
 func bindQueue(conn *netlink.Conn, queue uint16) error {
@@ -178,16 +198,24 @@ func queueMessage(kind uint16, queue uint16, attributes []netlink.Attribute) (ne
 	}, nil
 }
 
-func acceptVerdict(queue uint16, id uint32) netlink.Message {
+func acceptUpTo(socket uintptr, queue uint16, id uint32) error {
 	verdict := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, verdictAccept), id)
 	message, err := queueMessage(messageVerdictBatch, queue, []netlink.Attribute{{Type: attributeVerdictHeader, Data: verdict}})
 	if err != nil {
-		panic(err) // eight bytes always fit
+		return err
 	}
-	return message
+	message.Header.Length = uint32(unix.NLMSG_HDRLEN + len(message.Data))
+	data, err := message.MarshalBinary()
+	if err != nil {
+		return err
+	}
+	if _, _, errno := unix.RawSyscall(unix.SYS_WRITE, socket, uintptr(unsafe.Pointer(&data[0])), uintptr(len(data))); errno != 0 {
+		return errno
+	}
+	return nil
 }
 
-func packetID(message netlink.Message) (uint32, bool) {
+func packetID(message syscall.NetlinkMessage) (uint32, bool) {
 	if message.Header.Type != queueSubsystem<<8|messagePacket || len(message.Data) < 4 {
 		return 0, false
 	}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"slices"
 	"testing"
 	"time"
 
@@ -10,22 +9,16 @@ import (
 )
 
 func TestDelayKeepsPacketOrder(t *testing.T) {
-	start := time.Now()
-	pending := make(chan queuedPacket, 4)
+	var start time.Time
+	var pending []queuedPacket
 	for id, wait := range []time.Duration{20, 10, 40, 0} {
-		pending <- queuedPacket{uint32(id + 1), start.Add(wait * time.Millisecond)}
+		pending = append(pending, queuedPacket{uint32(id + 1), start.Add(wait)})
 	}
-	close(pending)
-	var passed []uint32
-	releaseInOrder(pending, func(last uint32) {
-		// A verdict covers all earlier packets, so the slowest of them must be due.
-		if last >= 3 && time.Since(start) < 40*time.Millisecond {
-			t.Errorf("packet 3 passed after %s", time.Since(start))
+	// A verdict covers all earlier packets, so the slowest of them must be due.
+	for elapsed, want := range map[time.Duration]int{19: 0, 20: 2, 39: 2, 40: 4} {
+		if got := countDue(pending, start.Add(elapsed)); got != want {
+			t.Errorf("%d packets pass after %s, want %d", got, elapsed, want)
 		}
-		passed = append(passed, last)
-	})
-	if !slices.IsSorted(passed) || len(passed) == 0 || passed[len(passed)-1] != 4 {
-		t.Errorf("verdicts up to %v, want the last to be 4 and none to go back", passed)
 	}
 }
 
@@ -38,10 +31,18 @@ func TestAVerdictOnDroppedPacketsDoesNotEndTheDelay(t *testing.T) {
 	if err := bindQueue(conn, 7); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := conn.Send(acceptVerdict(7, 99)); err != nil {
+	socket, err := conn.SyscallConn()
+	if err != nil {
 		t.Fatal(err)
 	}
-	if messages, err := receiveQueued(conn); err != nil || len(messages) != 0 {
-		t.Errorf("got %v, %v", messages, err)
+	if err := socket.Control(func(fd uintptr) {
+		if err := acceptUpTo(fd, 7, 99); err != nil {
+			t.Error(err)
+		}
+		if ids, err := receiveQueued(fd, make([]byte, 4096), time.Second); err != nil || len(ids) != 0 {
+			t.Errorf("got %v, %v", ids, err)
+		}
+	}); err != nil {
+		t.Fatal(err)
 	}
 }
