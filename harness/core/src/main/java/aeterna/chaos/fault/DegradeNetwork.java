@@ -127,4 +127,11 @@ public final class DegradeNetwork implements HeldFault {
     public String toString() {
         return "degrade the network between " + one + " and " + other + ": " + how;
     }
+
+    /** Without netem, a process handles every delayed packet. Lost packets are sent again. */
+    @Override
+    @API(status = API.Status.INTERNAL)
+    public double hostCpus() {
+        return 0.5;
+    }
 }

@@ -52,4 +52,10 @@ public interface Fault {
     default Duration injectionTime(Testbed testbed) {
         return Duration.ZERO;
     }
+
+    /** The host's CPUs that the fault itself uses while it is in place. The load leaves them free. */
+    @API(status = INTERNAL)
+    default double hostCpus() {
+        return 0;
+    }
 }

@@ -24,6 +24,7 @@ import java.util.random.RandomGenerator;
 public final class FakeFault implements OneShotFault, HeldFault {
     private boolean injected;
     private boolean silencing;
+    private double hostCpus;
     private Set<Capability> requires = Set.of();
     private List<Undo> undo = List.of();
     private Runnable aiming = () -> {};
@@ -48,6 +49,16 @@ public final class FakeFault implements OneShotFault, HeldFault {
         witness = () -> new Observation(
                 machines.all().stream().allMatch(machine -> machine.whole()) ? Extent.NOTHING : Extent.LANDED, node);
         return this;
+    }
+
+    public FakeFault using(double cpus) {
+        hostCpus = cpus;
+        return this;
+    }
+
+    @Override
+    public double hostCpus() {
+        return hostCpus;
     }
 
     public FakeFault undo(Undo... steps) {

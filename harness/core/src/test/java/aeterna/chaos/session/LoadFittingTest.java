@@ -206,4 +206,11 @@ class LoadFittingTest {
                 new JudgedTrials("now", SCENARIO).fitted(50).recovered(1).histories());
         assertThat(next(SCENARIO, StackVersion.RELEASE)).isEqualTo(new LoadLevel(50, ShortageResponse.PROCEED, true));
     }
+
+    @Test
+    void theFaultsOwnCpuIsKeptFreeToo() {
+        rig.fault.using(0.3);
+        assertThat(run(0.7, same -> same).verdict()).isEqualTo(Verdict.HELD);
+        assertThat(rates()).isEqualTo("100 50");
+    }
 }

@@ -3,6 +3,7 @@ package aeterna.chaos.session.parts;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.Series;
@@ -139,7 +140,9 @@ public final class RunProgress implements Progress, ResultListener {
     @Override
     public void attempted(History attempt) {
         var trial = attempt.began().setting().trial();
-        if (firstTrial.isEmpty() && (trial.of() != 1 || !round.isEmpty())) {
+        if (attempt.metShortageWith(RunEvent.ShortageResponse.LOWER)) {
+            report("starting again at half the request rates, to leave CPU for the failover");
+        } else if (firstTrial.isEmpty() && (trial.of() != 1 || !round.isEmpty())) {
             results.trial(attempt, which(trial));
         } else if (attempt.all(Finding.class).anyMatch(Finding::starved)) {
             // Further attempts take minutes.
