@@ -36,6 +36,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
         var routed = routed(pod -> facts.lostItsNode(pod) ? facts.silenced(pod) : Spans.NONE);
         return failure.isMostlyIn(routed)
                         && !failure.wasServedIn(routed.without(failure.span()))
+                        && NodeFailure.beganWithFault(facts, routed.end())
                         && published().isEmpty()
                 ? Optional.of(NodeFailure.undetected(facts, failure, List.of(workload), routed.end()))
                 : Optional.empty();

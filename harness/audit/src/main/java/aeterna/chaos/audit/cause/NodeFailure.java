@@ -2,12 +2,20 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Floor;
+import aeterna.chaos.model.RunEvent;
 import java.util.List;
 import java.util.Optional;
 
 /** The cause of an outage that lasted until Kubernetes noticed a failed node. */
 final class NodeFailure {
     private NodeFailure() {}
+
+    /** Whether only one injection can have failed the node. The history of a sequence does not say which of them did. */
+    static boolean beganWithFault(Facts facts, long noticed) {
+        return facts.history
+                .all(RunEvent.ActedAgain.class)
+                .noneMatch(again -> again.at() > facts.fault + Facts.BLUR && again.at() < noticed);
+    }
 
     /** @param noticed when the node's pods left the endpoints, or the fault was removed */
     static FoundCause undetected(Facts facts, Failure failure, List<PodSet> about, long noticed) {

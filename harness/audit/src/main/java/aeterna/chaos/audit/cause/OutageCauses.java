@@ -155,6 +155,7 @@ final class OutageCauses {
                 .start();
         return path.isEmpty()
                         && noticed < facts.end
+                        && NodeFailure.beganWithFault(facts, noticed)
                         && noticed - Facts.BLUR <= failure.to()
                         && failure.isMostlyIn(Spans.of(facts.fault, noticed))
                 ? Optional.of(NodeFailure.undetected(facts, failure, List.of(), noticed))

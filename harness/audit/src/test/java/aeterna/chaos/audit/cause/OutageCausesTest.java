@@ -11,6 +11,7 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Wait;
 import java.time.Duration;
@@ -414,6 +415,12 @@ class OutageCausesTest {
         var found = nodeNoticedAt30(30.5);
         cause(found, "node-not-detected", "web").noPatch();
         assertThat(found.fix().orElseThrow().text()).contains("node timers");
+    }
+
+    @Test
+    void theDelayBeforeALaterInjectionIsNoDetectionTime() {
+        scene.add(new RunEvent.ActedAgain(Scene.at(20)));
+        noCause(nodeNoticedAt30(30.5));
     }
 
     @Test
