@@ -72,7 +72,8 @@ public final class SecretMask {
         }
     }
 
-    private static Stream<String> spellings(String value) {
+    /** The ways in which a program may print a value. */
+    public static Stream<String> spellings(String value) {
         var quoted = JsonMapper.shared().writeValueAsString(value);
         var json = quoted.substring(1, quoted.length() - 1);
         var form = URLEncoder.encode(value, StandardCharsets.UTF_8);

@@ -45,13 +45,9 @@ public final class LoginOutages {
         }
     }
 
-    /** Whether each endpoint that measures logins has had one succeed since an event, and none fail afterwards. */
+    /** Whether each endpoint that measures logins has had one succeed since an event, and none fail or be refused afterwards. */
     public static boolean workSince(History history, long event) {
-        return attempts(history).stream()
-                .allMatch(own -> conclusive(own)
-                        .reduce((earlier, later) -> later)
-                        .filter(last -> last.kind() == Notice.LOGIN_SUCCEEDED && last.at() >= event)
-                        .isPresent());
+        return lastAttempts(history).allMatch(last -> last.kind() == Notice.LOGIN_SUCCEEDED && last.at() >= event);
     }
 
     static Optional<String> failingAtEnd(History history) {
@@ -74,12 +70,12 @@ public final class LoginOutages {
         var late = outages(history)
                 .filter(outage -> outage.last().at() >= from)
                 .flatMap(outage -> judge(promise, outage, requests.outages(), history, from).stream());
-        var unmeasured = attempts(history).stream()
-                .filter(own -> conclusive(own).findAny().isEmpty())
-                .map(own -> Finding.of(
+        var unmeasured = lastAttempts(history)
+                .filter(last -> last.kind() == Notice.LOGIN_RATE_LIMITED)
+                .map(last -> Finding.of(
                                 promise,
                                 Verdict.VOID,
-                                "every login of client " + own.get(0).endpoint()
+                                "the last login of client " + last.endpoint()
                                         + " was rate-limited. Raise 'loginEvery', or the test user's limit")
                         .withReason(Reason.CLIENT_FAILED));
         return Stream.concat(late, unmeasured)
@@ -156,6 +152,10 @@ public final class LoginOutages {
                         .mapToLong(Long::longValue)
                         .findFirst())));
         return outages;
+    }
+
+    private static Stream<ClientNoticed> lastAttempts(History history) {
+        return attempts(history).stream().map(own -> own.get(own.size() - 1));
     }
 
     private static Stream<ClientNoticed> conclusive(List<ClientNoticed> attempts) {

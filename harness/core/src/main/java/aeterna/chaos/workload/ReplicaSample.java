@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.RateLimitedException;
 import aeterna.chaos.time.Clock;
 import java.io.IOException;
 import java.util.Collections;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Looks for some of the stored keys over one new connection after another, to reach every replica by chance. Not thread-safe. */
 final class ReplicaSample {
@@ -71,16 +73,7 @@ final class ReplicaSample {
         boolean missed;
         do {
             var began = clock.nanos();
-            // A connection counts as failed until it has answers. A series of failures counts once.
-            var before = relapses;
-            relapses += failing ? 0 : 1;
-            failing = true;
-            var answers = lookup.find(List.copyOf(needed.keySet()));
-            if (answers.isEmpty()) {
-                throw new IOException("no key got a definite answer over a new connection");
-            }
-            relapses = before;
-            failing = false;
+            var answers = connect();
             connections++;
             missed = answers.containsValue(false);
             if (missed && lastMiss.isEmpty()) {
@@ -95,6 +88,24 @@ final class ReplicaSample {
             settled = needed.isEmpty()
                     || (missed && connections >= CONNECTIONS && Collections.min(lastMiss.values()) > lastLagging);
         } while (!settled && !missed && clock.nanos() < until);
+    }
+
+    /** Asks over one new connection. A series of failures counts as one relapse. */
+    private Map<String, Boolean> connect() throws Exception {
+        try {
+            var answers = lookup.find(List.copyOf(needed.keySet()));
+            if (answers.isEmpty()) {
+                throw new IOException("no key got a definite answer over a new connection");
+            }
+            failing = false;
+            return answers;
+        } catch (Exception failed) {
+            if (!failing && ExceptionUtils.indexOfType(failed, RateLimitedException.class) < 0) {
+                relapses++;
+                failing = true;
+            }
+            throw failed;
+        }
     }
 
     private void note(String key, boolean found) {

@@ -8,6 +8,8 @@ public enum AppDefect {
     REUSED_IDS,
     UNDONE_PAYMENTS,
     LOST_LINES,
+    /** The quantities of an order's lines change places. */
+    SWAPPED_QUANTITIES,
     EMPTIED_FIELD,
     CHANGED_FIELD,
     /** A value changes that the server assigned, and that differs from record to record. */

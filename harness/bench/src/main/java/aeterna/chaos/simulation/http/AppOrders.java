@@ -13,11 +13,13 @@ final class AppOrders {
     private final GeneratedApp app;
     private final List<StoredOrder> rows = new ArrayList<>();
     private boolean faulted;
+    private double lastPodAsked = Double.POSITIVE_INFINITY;
 
     private static final class StoredOrder {
         String ref;
         String address;
         List<String> lines = List.of("socks", "boots");
+        Map<String, Integer> quantities = Map.of("socks", 3, "boots", 1);
         int invoice;
         int views;
         double created;
@@ -56,6 +58,7 @@ final class AppOrders {
             case REUSED_IDS -> newest.clear();
             case UNDONE_PAYMENTS -> newest.forEach(row -> row.paid = Double.POSITIVE_INFINITY);
             case LOST_LINES -> newest.forEach(row -> row.lines = List.of("socks"));
+            case SWAPPED_QUANTITIES -> newest.forEach(row -> row.quantities = Map.of("socks", 1, "boots", 3));
             case EMPTIED_FIELD -> newest.forEach(row -> row.address = null);
             case CHANGED_FIELD -> newest.forEach(row -> row.address = "High Street");
             case CHANGED_INVOICE -> newest.forEach(row -> row.invoice++);
@@ -75,6 +78,12 @@ final class AppOrders {
         if (id >= rows.size() || rows.get(id).lost || (onLastPod && !rows.get(id).onEveryPod)) {
             return Optional.empty();
         }
+        if (onLastPod && app.has(AppTrait.COLD_POD) && id >= rows.size() - 5) {
+            lastPodAsked = Math.min(lastPodAsked, now);
+            if (now < lastPodAsked + 2) {
+                return Optional.empty();
+            }
+        }
         var row = rows.get(id);
         row.views++;
         var cached = app.has(AppTrait.CACHE) && !faulted;
@@ -84,7 +93,11 @@ final class AppOrders {
         fields.put("id", id);
         fields.put("ref", row.ref);
         fields.put("address", row.address);
-        fields.put("lines", lines.stream().map(sku -> Map.of("sku", sku)).toList());
+        fields.put(
+                "lines",
+                lines.stream()
+                        .map(sku -> Map.of("sku", sku, "quantity", row.quantities.get(sku)))
+                        .toList());
         fields.put("status", now >= row.paid ? "paid" : "new");
         fields.put("due", cached ? "2030-01-01T10:00:00+01:00" : "2030-01-01T09:00:00.000Z");
         fields.put("price", cached ? "10.5" : "10.50");

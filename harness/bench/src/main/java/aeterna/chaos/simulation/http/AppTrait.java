@@ -23,6 +23,8 @@ public enum AppTrait {
     PAYMENT_BY_ACTION,
     /** Reads see a payment half a second late. */
     LAGGING_REPLICA,
+    /** After the fault, one pod needs 2 s to find the newest records when it is first asked. */
+    COLD_POD,
     /** Text is stored in lower case. */
     NORMALISED_TEXT,
     OMITS_EMPTY_FIELDS,

@@ -34,7 +34,7 @@ public record GeneratedApp(WebFramework framework, Set<AppTrait> traits, AppDefe
             case NO_LOGIN, LATE_LOGIN -> has(AppTrait.LOGIN);
             case UNDONE_PAYMENTS -> checked && has(AppTrait.PAYMENT);
             // A page has no fields, so only the text that was written can be found in it.
-            case CHANGED_INVOICE -> checked && !framework.pages;
+            case CHANGED_INVOICE, SWAPPED_QUANTITIES -> checked && !framework.pages;
             default -> checked;
         };
     }

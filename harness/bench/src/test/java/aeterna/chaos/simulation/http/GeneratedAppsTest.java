@@ -43,12 +43,9 @@ class GeneratedAppsTest {
     @ParameterizedTest
     @EnumSource(names = {"RAILS", "EXPRESS", "GO"})
     void ordinaryTraitsTogetherAreHeld(WebFramework framework) {
-        // A request limit can keep the replicas from being sampled, which is VOID.
+
         var judged = run(new GeneratedApp(
-                        framework,
-                        EnumSet.complementOf(EnumSet.of(AppTrait.UNCHECKED_WRITES, AppTrait.REQUEST_LIMIT)),
-                        AppDefect.NONE,
-                        0))
+                        framework, EnumSet.complementOf(EnumSet.of(AppTrait.UNCHECKED_WRITES)), AppDefect.NONE, 0))
                 .judged();
         assertThat(judged.verdict()).as(judged.because()).isEqualTo(Verdict.HELD);
     }
@@ -60,5 +57,22 @@ class GeneratedAppsTest {
                         .filter(finding -> finding.verdict() != Verdict.HELD)
                         .map(Finding::reason))
                 .containsExactly(Reason.DATA_LOST);
+    }
+
+    @Test
+    void aLoginAtOnePodDoesNotHideTheRecordsOfTheOthers() {
+        var traits = Set.of(AppTrait.LOGIN, AppTrait.SINGLE_SESSION, AppTrait.PRIVATE_RECORDS, AppTrait.COLD_POD);
+        var judged = run(new GeneratedApp(WebFramework.GO, traits, AppDefect.NONE, 0))
+                .judged();
+        assertThat(judged.verdict()).as(judged.because()).isEqualTo(Verdict.HELD);
+    }
+
+    @Test
+    void aLoginWhoseSessionFindsNothingHasFailed() {
+        var traits = Set.of(AppTrait.LOGIN, AppTrait.PRIVATE_RECORDS, AppTrait.SOFT_ERRORS);
+        assertThat(run(new GeneratedApp(WebFramework.LARAVEL, traits, AppDefect.LATE_LOGIN, 0))
+                        .judged()
+                        .verdict())
+                .isEqualTo(Verdict.BROKEN);
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -183,6 +184,6 @@ public final class HttpConversation {
 
     String redacted(String text) {
         return secrets.of(
-                new Redaction(tokens().flatMap(RequestValues::spellings).toList()).of(text));
+                new Redaction(tokens().flatMap(SecretMask::spellings).distinct().toList()).of(text));
     }
 }

@@ -5,6 +5,7 @@ import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The one session that all requests of a client share. Only one login is in flight at a time. Thread-safe. */
@@ -17,6 +18,7 @@ final class HttpLogin {
 
     private final Supplier<HttpConversation> login;
     private final Clock clock;
+    private final Consumer<LoginAttempt> onSuccess;
     private volatile Optional<LoginAttempt> current = Optional.empty();
     private CompletableFuture<LoginAttempt> latest;
     private Optional<LoginAttempt> finished = Optional.empty();
@@ -30,7 +32,8 @@ final class HttpLogin {
         }
     }
 
-    HttpLogin(Supplier<HttpConversation> login, Clock clock) {
+    HttpLogin(Supplier<HttpConversation> login, Clock clock, Consumer<LoginAttempt> onSuccess) {
+        this.onSuccess = onSuccess;
         this.login = login;
         this.clock = clock;
     }
@@ -79,6 +82,11 @@ final class HttpLogin {
         if (current.equals(Optional.of(session)) && used(session, 0.6)) {
             var unused = next(true);
         }
+    }
+
+    /** Continues with the session of a login that has ended the current one. */
+    synchronized void continueWith(LoginAttempt later) {
+        current = Optional.of(later);
     }
 
     /** Forgets a session. True if it was the current one. */
@@ -130,6 +138,9 @@ final class HttpLogin {
         var conversation = login.get();
         var attempt =
                 new LoginAttempt(conversation, began, clock.nanos(), TokenLifetime.of(conversation, clock.wallTime()));
+        if (attempt.succeeded()) {
+            onSuccess.accept(attempt);
+        }
         synchronized (this) {
             inFlight = false;
             finished = Optional.of(attempt);

@@ -2,6 +2,7 @@ package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Placeholder;
+import aeterna.chaos.client.RateLimitedException;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.SavedValues;
 import aeterna.chaos.client.http.UsualAnswers.AnswerKind;
@@ -369,9 +370,10 @@ public final class HttpRecords {
         if (asked.notFound()) {
             return new FetchedRecord(Optional.empty(), answer, false);
         }
-        throw new IOException(asked.redacted(read.request().toString())
+        var error = asked.redacted(read.request().toString())
                 + (answer.status() == 0 ? ": " : " answered ")
-                + asked.reply().error());
+                + asked.reply().error();
+        throw answer.rateLimited() ? new RateLimitedException(error) : new IOException(error);
     }
 
     /** With {@code stored}, that text stands for the record. */
@@ -408,7 +410,7 @@ public final class HttpRecords {
     }
 
     private void report(RecordChanges.FieldChange change, HttpConversation asked) {
-        if (!change.recent()) {
+        if (!change.recent() && !usual.hasNoticed(LedgerEvent.Notice.ANSWER_CHANGED)) {
             usual.notice(
                     LedgerEvent.Notice.ANSWER_CHANGED,
                     "The field '" + change.field().path()

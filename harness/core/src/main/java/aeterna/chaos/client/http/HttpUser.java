@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import okhttp3.HttpUrl;
 
 /** Sends a client's requests to one address, and logs in when that is necessary. Thread-safe. */
@@ -32,6 +34,13 @@ public final class HttpUser {
     private final Clock clock;
     private final ClientNotices notices;
     private final HttpLogin login;
+
+    /** The user's last login at the Service and at each pod. */
+    private final Map<HttpUrl, HttpLogin.LoginAttempt> lastLogins;
+
+    /** Those logins after which the current session still had access to records. */
+    private volatile List<HttpLogin.LoginAttempt> survived = List.of();
+
     private volatile boolean loginLeavesItsForm;
     private volatile Optional<HttpLogin.LoginAttempt> lastWriter = Optional.empty();
     private volatile OptionalLong lastFailure = OptionalLong.empty();
@@ -43,13 +52,25 @@ public final class HttpUser {
             Duration loginTimeout,
             Clock clock,
             ClientNotices notices) {
+        this(plan, root, transport, loginTimeout, clock, notices, new ConcurrentHashMap<>());
+    }
+
+    private HttpUser(
+            HttpPlan plan,
+            HttpUrl root,
+            HttpTransport transport,
+            Duration loginTimeout,
+            Clock clock,
+            ClientNotices notices,
+            Map<HttpUrl, HttpLogin.LoginAttempt> lastLogins) {
+        this.lastLogins = lastLogins;
         this.plan = plan;
         this.root = root;
         this.transport = transport;
         this.loginTimeout = loginTimeout;
         this.clock = clock;
         this.notices = notices;
-        login = new HttpLogin(this::logIn, clock);
+        login = new HttpLogin(this::logIn, clock, session -> lastLogins.put(root, session));
     }
 
     private HttpConversation logIn() {
@@ -78,7 +99,7 @@ public final class HttpUser {
         try (var http = new HttpOnce(Op.Connection.NEW, transport)) {
             var poll = conversation("", session.conversation().values(), Map.of())
                     .send(http, List.of(plan.poll()), loginTimeout);
-            return poll.loggedOut() ? poll : session.conversation();
+            return poll.reply().outcome() == Op.Outcome.OK ? session.conversation() : poll;
         }
     }
 
@@ -117,9 +138,18 @@ public final class HttpUser {
             if (!session.succeeded()) {
                 return conversation.failed(loginFailure(session.conversation()));
             }
+            var otherLogins = List.copyOf(lastLogins.values());
             var outcome = conversation.send(http, steps, within).reply().outcome();
             if (outcome == Op.Outcome.OK) {
                 login.served(session);
+                if (!steps.contains(plan.poll())) {
+                    survived = otherLogins;
+                }
+            } else if (conversation.notFound()) {
+                return inLaterSession(
+                                session,
+                                values -> conversation(key, values, saved).send(http, steps, within))
+                        .orElse(conversation);
             }
             if (steps.equals(plan.write())) {
                 renewIfStale(session, conversation);
@@ -144,6 +174,26 @@ public final class HttpUser {
         }
     }
 
+    /**
+     * Repeats a read that found nothing. A login may end the user's other sessions, and a server may hide records from anonymous visitors.
+     * Empty if no later login finds the record either.
+     */
+    private Optional<HttpConversation> inLaterSession(
+            HttpLogin.LoginAttempt session, Function<RequestValues, HttpConversation> read) {
+        for (var later : lastLogins.values()) {
+            if (later.began() >= session.began() && !later.equals(session) && !survived.contains(later)) {
+                var again = read.apply(later.conversation().values());
+                if (again.reply().outcome() == Op.Outcome.OK) {
+                    login.continueWith(later);
+                }
+                if (!again.notFound() && !again.loggedOut()) {
+                    return Optional.of(again);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private void renewIfStale(HttpLogin.LoginAttempt session, HttpConversation write) {
         if (write.reply().outcome() == Op.Outcome.OK) {
             lastWriter = Optional.of(session);
@@ -163,11 +213,18 @@ public final class HttpUser {
 
     /** The same user at one pod. It first tries the current session there, because logins are slow by design. */
     public HttpUser at(HttpUrl pod) {
-        var user = new HttpUser(plan, pod, transport, loginTimeout, clock, (kind, text) -> {
-            if (kind == Notice.CREDENTIAL) {
-                notices.notice(kind, text);
-            }
-        });
+        var user = new HttpUser(
+                plan,
+                pod,
+                transport,
+                loginTimeout,
+                clock,
+                (kind, text) -> {
+                    if (kind == Notice.CREDENTIAL) {
+                        notices.notice(kind, text);
+                    }
+                },
+                lastLogins);
         user.login.adopt(login);
         return user;
     }

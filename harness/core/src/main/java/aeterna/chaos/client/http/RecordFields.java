@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -51,8 +52,9 @@ final class RecordFields {
                     .ifPresent(body -> leaves(
                             "",
                             "",
+                            "",
                             HttpAnswer.parse(body.replaceAll("(\"\\s*:\\s*)(\\$\\{[\\w-]+})", "$1\"$2\"")),
-                            (path, name, value) -> addWritten(name, value)));
+                            (path, name, value, element) -> addWritten(name, value)));
         }
     }
 
@@ -80,11 +82,11 @@ final class RecordFields {
         var sums = new FieldSums();
         if (json.isContainer()) {
             var forms = keyForms.stream().map(form -> form.of(key)).toList();
-            leaves("", "", unwrapped(json, proof), (path, name, value) -> {
+            leaves("", "", "", unwrapped(json, proof), (path, name, value, element) -> {
                 var text = canonical(withoutKey(value, forms));
                 sums.add(
                         field(withoutKey(path, forms), name),
-                        checksum(text),
+                        text.isEmpty() ? 0 : checksum(text) * (2 * checksum(canonical(withoutKey(element, forms))) + 1),
                         DIGIT.matcher(text).find());
             });
         } else {
@@ -140,26 +142,45 @@ final class RecordFields {
     }
 
     private interface LeafVisitor {
-        void visit(String path, String name, String value);
+        /** @param element identifies the list element that has this value; empty if nothing does */
+        void visit(String path, String name, String value, String element);
     }
 
-    private void leaves(String path, String name, JsonNode node, LeafVisitor visitor) {
+    private void leaves(String path, String name, String element, JsonNode node, LeafVisitor visitor) {
         if (node.isArray()) {
-            node.forEach(element -> leaves(path, name, element, visitor));
+            for (var child : node) {
+                var identifier = identifier(child);
+                // It comes first, because its change makes the element's other fields differ too.
+                identifier.ifPresent(key -> leaves(below(path, key), key, element, child.get(key), visitor));
+                leaves(
+                        path,
+                        name,
+                        identifier.map(key -> child.get(key).asString()).orElse(element),
+                        child,
+                        visitor);
+            }
         } else if (node.isObject()) {
             node.forEachEntry((key, value) -> {
                 if (!ignored.contains(key)) {
-                    leaves(
-                            (path.isEmpty() ? "" : path + ".")
-                                    + (DATA_KEY.matcher(key).matches() ? "*" : key),
-                            key,
-                            value,
-                            visitor);
+                    leaves(below(path, key), key, element, value, visitor);
                 }
             });
         } else if (!name.isEmpty()) {
-            visitor.visit(path, name, node.isNull() ? "" : node.asString());
+            visitor.visit(path, name, node.isNull() ? "" : node.asString(), element);
         }
+    }
+
+    private static String below(String path, String key) {
+        return (path.isEmpty() ? "" : path + ".") + (DATA_KEY.matcher(key).matches() ? "*" : key);
+    }
+
+    /** The written field that best tells the elements of a list apart, such as the article of an order's line. */
+    private Optional<String> identifier(JsonNode element) {
+        return written.keySet().stream()
+                .filter(name -> written.get(name).size() > 1 && !ignored.contains(name))
+                .filter(name ->
+                        element.path(name).isString() || element.path(name).isNumber())
+                .max(Comparator.comparingInt(name -> written.get(name).size()));
     }
 
     private static String withoutKey(String text, List<String> forms) {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import okhttp3.FormBody;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
@@ -113,11 +112,5 @@ public record RequestValues(String key, Map<String, String> values, Map<String, 
 
     private static String printable(String value) {
         return UNPRINTABLE.matcher(value).replaceAll(found -> encoded(found.group()));
-    }
-
-    /** The ways in which a server may quote a value that it received. */
-    static Stream<String> spellings(String value) {
-        return Stream.of(value, encoded(value), URLEncoder.encode(value, StandardCharsets.UTF_8), json("\"", value))
-                .distinct();
     }
 }

@@ -60,6 +60,10 @@ public final class UsualAnswers implements ClientNotices {
                         .findFirst());
     }
 
+    synchronized boolean hasNoticed(Notice kind) {
+        return noticed.contains(kind);
+    }
+
     synchronized boolean inBaseline() {
         return listener.isEmpty();
     }
