@@ -47,6 +47,7 @@ class TidyTest {
             "repo1?\\.maven" + "\\.",
             "(deb|security|snapshot)\\.debian" + "\\.org",
             "files\\.pythonhosted" + "\\.",
+            "conda" + "\\.(org|com)",
             "pypi" + "\\.org",
             "registry\\.npmjs" + "\\."));
     private static final Pattern PUBLIC_TYPE = Pattern.compile(

@@ -1,6 +1,8 @@
 package aeterna.chaos.image;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.Programs;
 import aeterna.chaos.process.ProxyVariables;
 import aeterna.chaos.time.Retries;
 import java.io.IOException;
@@ -10,29 +12,42 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Downloads conda-forge packages.
+ * Downloads conda-forge packages from the server that the user's conda tools use.
  *
  * @param environment may name a mirror in CONDA_CHANNEL_ALIAS
  */
-record CondaForge(Map<String, String> environment, Retries retries) {
-    private static final String CHANNELS = "https://conda.anaconda.org";
+record CondaForge(Programs programs, Map<String, String> environment, Retries retries) {
+    private static final Pattern ALIAS = Pattern.compile("\"channel_alias\":\\s*\"([^\"]+)\"|channel_alias: (\\S+)");
+
+    /** Version 1 of mamba lacks this command, but comes with conda. */
+    private static final List<Invocation> QUERIES = List.of(
+            Invocation.of("micromamba", "config", "list", "channel_alias", "-a", "--json"),
+            Invocation.of("mamba", "config", "list", "channel_alias", "-a", "--json"),
+            Invocation.of("conda", "config", "--show", "channel_alias"));
+
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
     /** Downloads packages into a directory. Returns the error, or empty on success. */
     Optional<String> fetch(List<CondaPackage> packages, Path folder) {
         var channels = Optional.of(environment.getOrDefault("CONDA_CHANNEL_ALIAS", ""))
                 .filter(mirror -> !mirror.isBlank())
-                .orElse(CHANNELS);
-        var channel = HttpUrl.parse(channels.strip().replaceAll("/+$", "") + "/conda-forge/");
+                .or(this::configuredAlias);
+        if (channels.isEmpty()) {
+            return Optional.of(
+                    "no server for conda-forge is configured. Install micromamba, mamba or conda, or set CONDA_CHANNEL_ALIAS");
+        }
+        var channel = HttpUrl.parse(channels.get().strip().replaceAll("/+$", "") + "/conda-forge/");
         if (channel == null) {
-            return Optional.of("CONDA_CHANNEL_ALIAS is not a valid URL");
+            return Optional.of("conda's channel alias is not an HTTP URL. Set CONDA_CHANNEL_ALIAS");
         }
         var client = new ProxyVariables(environment)
                 .client()
@@ -56,6 +71,16 @@ record CondaForge(Map<String, String> environment, Retries retries) {
         } finally {
             client.connectionPool().evictAll();
         }
+    }
+
+    private Optional<String> configuredAlias() {
+        return QUERIES.stream()
+                .filter(query -> programs.find(query.program()).isPresent())
+                .flatMap(query -> ALIAS.matcher(programs.capture(query.atMost(Duration.ofMinutes(1)))
+                                .out())
+                        .results())
+                .map(found -> Objects.requireNonNullElse(found.group(1), found.group(2)))
+                .findFirst();
     }
 
     private static Path get(OkHttpClient client, HttpUrl from, Path file) {

@@ -26,7 +26,7 @@ record GoCompiler(
                 programs,
                 BuildCache.of(environment),
                 new GoToolchain(programs, environment),
-                new CondaForge(environment, new Retries(Timekeeper.system())),
+                new CondaForge(programs, environment, new Retries(Timekeeper.system())),
                 Platform.ofHost());
     }
 

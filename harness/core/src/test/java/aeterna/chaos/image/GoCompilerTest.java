@@ -17,6 +17,8 @@ import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GoCompilerTest {
     @TempDir
@@ -40,6 +42,31 @@ class GoCompilerTest {
             assertThat(compiled.resolve("two.conda")).hasContent("two");
         }
         assertThat(programs.commands("go build")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "micromamba, {\"channel_alias\": \"URL\"}",
+        "mamba, {\"channel_alias\": \"URL\"}",
+        "conda, channel_alias: URL"
+    })
+    void packagesComeFromTheServerOfAnInstalledTool(String tool, String answer) throws IOException {
+        try (var channel = new CondaChannel("one")) {
+            programs.installed(tool)
+                    .prints(
+                            tool + " config",
+                            answer.replace("URL", channel.environment().get("CONDA_CHANNEL_ALIAS")));
+            assertThat(compile(Map.of(), channel.packages()).resolve("one.conda"))
+                    .hasContent("one");
+        }
+    }
+
+    @Test
+    void withoutAToolOrAMirrorTheProgramIsCompiled() throws IOException {
+        try (var channel = new CondaChannel("one")) {
+            assertThat(compile(Map.of(), channel.packages())).isDirectoryContaining("glob:**/packed");
+        }
+        assertThat(progress.lines()).anyMatch(line -> line.contains("Install micromamba"));
     }
 
     @Test
@@ -96,13 +123,17 @@ class GoCompilerTest {
 
     /** Makes the program of a recipe that names packages; the folder that it is in then. */
     private Path compile(CondaChannel channel, String packages) throws IOException {
+        return compile(channel.environment(), packages);
+    }
+
+    private Path compile(Map<String, String> environment, String packages) throws IOException {
         RecipeFolder.packed(temporary, packages);
         var recipe = Recipes.read(temporary).get("packed");
         var compiler = new GoCompiler(
                 programs,
                 new BuildCache(temporary.resolve("cache")),
                 new GoToolchain(programs, Map.of("HOME", temporary.toString())),
-                new CondaForge(channel.environment(), new Retries(new FakeTime())),
+                new CondaForge(programs, environment, new Retries(new FakeTime())),
                 Platform.ofHost());
         compiler.compile(recipe, recipe.go().get(0), progress);
         return compiler.compiled(recipe, recipe.go().get(0));

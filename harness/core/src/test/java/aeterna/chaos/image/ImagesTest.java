@@ -386,7 +386,7 @@ class ImagesTest {
                         programs,
                         cache,
                         new GoToolchain(programs, Map.of("HOME", temporary.toString())),
-                        new CondaForge(condaMirror, retries),
+                        new CondaForge(programs, condaMirror, retries),
                         Platform.ofHost()),
                 folder -> new DiskSpace.HostDisk("disk", freeBytes),
                 root);

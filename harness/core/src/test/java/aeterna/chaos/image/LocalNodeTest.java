@@ -53,7 +53,7 @@ class LocalNodeTest {
                         programs,
                         cache,
                         new GoToolchain(programs, Map.of()),
-                        new CondaForge(Map.of(), retries),
+                        new CondaForge(programs, Map.of(), retries),
                         Platform.ofHost()),
                 DiskSpace.HostDisks.ofMachine(),
                 false);
