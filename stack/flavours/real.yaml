@@ -13,6 +13,7 @@ postgres:
   built: {postgres: postgresql, postgres-operator: cloudnative-pg}
   # Override with another URL or a file: --operator postgres=...
   operator: https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v1.30.2/releases/cnpg-1.30.2.yaml
+  operatorSha256: ea4cc355b394e10661d30c6b409cefb19029dd973bccb76b1ed8c789985bc68c
 
 pooler:
   images:
@@ -28,6 +29,7 @@ backup:
   # Only the ObjectStore CRD. The other objects are in stack/backup/plugin.yaml.
   operator: >-
     https://raw.githubusercontent.com/cloudnative-pg/plugin-barman-cloud/v0.15.0/config/crd/bases/barmancloud.cnpg.io_objectstores.yaml
+  operatorSha256: 2d8be9265b99571a560e80f2a54dbbcc19cbfb2254575ff2e7bba9dc4429e99e
 
 qdrant:
   images:
@@ -38,6 +40,7 @@ cache:
     cache: docker.dragonflydb.io/dragonflydb/dragonfly:v1.40.1
     cache-operator: docker.dragonflydb.io/dragonflydb/operator:v1.6.1
   operator: https://raw.githubusercontent.com/dragonflydb/dragonfly-operator/v1.6.1/manifests/dragonfly-operator.yaml
+  operatorSha256: 5a7d65e8d0e1925a4a7a895fd2d6d2cbbb1d7adab5756d80c82f2210bb2434c5
 
 opal:
   images:

@@ -13,6 +13,8 @@ spec:
   imagePullPolicy: IfNotPresent          # the operator's default is Always, which needs the registry at every start
   # The operator's NetworkPolicy allows only pods in this namespace, but external clients connect through the control plane node.
   networkPolicyEnabled: false
+  # Drains and rollouts wait until a replica has all data before they disrupt the other pod.
+  enableReplicationReadinessGate: true
   args:
     - --maxmemory=512mb                  # Dragonfly needs at least 256 MB per thread to start
     - --proactor_threads=2

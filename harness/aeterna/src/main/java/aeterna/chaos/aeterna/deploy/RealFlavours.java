@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
  * The upstream software that can replace the substitutes, from {@code stack/flavours/real.yaml}.
  *
  * @param components by id
+ * @param checksums the SHA-256 of each operator's manifest, by its URL
  */
-public record RealFlavours(SortedMap<String, UpstreamComponent> components) {
+public record RealFlavours(SortedMap<String, UpstreamComponent> components, Map<String, String> checksums) {
     /** Requires a tag, because an image's digest changes when it is copied from Docker to the nodes. */
     private static final Pattern PINNED =
             Pattern.compile("[a-z0-9][a-z0-9._-]*(:[0-9]+)?(/[a-z0-9][a-z0-9._-]*)*:[\\w.-]+");
@@ -31,6 +32,7 @@ public record RealFlavours(SortedMap<String, UpstreamComponent> components) {
     public static final String PREFIX = Image.UPSTREAM_PREFIX;
 
     public RealFlavours {
+        checksums = Map.copyOf(checksums);
         components = Collections.unmodifiableSortedMap(new TreeMap<>(components));
     }
 
@@ -54,9 +56,12 @@ public record RealFlavours(SortedMap<String, UpstreamComponent> components) {
     /** Reads the file in the directory {@code stack/}. */
     public static RealFlavours read(Path stack) {
         var components = new TreeMap<String, UpstreamComponent>();
+        var checksums = new TreeMap<String, String>();
         Yaml.read(stack.resolve("flavours/real.yaml")).map().forEach((id, entry) -> {
-            entry.only(Set.of("images", "built", "operator", "lacks", "onlyWhenAsked"));
+            entry.only(Set.of("images", "built", "operator", "operatorSha256", "lacks", "onlyWhenAsked"));
             entry.get("images").get(id);
+            entry.find("operatorSha256")
+                    .ifPresent(sum -> checksums.put(entry.get("operator").text(), sum.text()));
             var images = new TreeMap<String, String>();
             entry.get("images").map().forEach((name, reference) -> images.put(name, pinned(reference)));
             components.put(
@@ -69,7 +74,7 @@ public record RealFlavours(SortedMap<String, UpstreamComponent> components) {
                             new TreeMap<>(entry.find("lacks").map(Yaml::textMap).orElseGet(TreeMap::new)),
                             entry.find("onlyWhenAsked").map(Yaml::text)));
         });
-        return new RealFlavours(components);
+        return new RealFlavours(components, checksums);
     }
 
     private static String pinned(Yaml reference) {

@@ -16,19 +16,22 @@ public final class UpstreamOperators {
                 .sorted()
                 .map(upstream::get)
                 .filter(component -> component.operator().isPresent())
-                .map(component -> manifests.operator(component.id(), read(component, settings)))
+                .map(component -> manifests.operator(component.id(), read(upstream, component, settings)))
                 .toList();
     }
 
-    private static String read(UpstreamComponent component, StackSettings settings) {
-        return OperatorManifest.read(
-                StackSources.of(settings)
-                        .operators()
-                        .getOrDefault(component.id(), component.operator().orElseThrow()),
-                component.images().entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getValue,
-                                image -> StackManifests.image(settings.images(), RealFlavours.PREFIX + image.getKey())
-                                        .reference())));
+    private static String read(RealFlavours upstream, UpstreamComponent component, StackSettings settings) {
+        return OperatorManifest.of(upstream)
+                .read(
+                        StackSources.of(settings)
+                                .operators()
+                                .getOrDefault(
+                                        component.id(), component.operator().orElseThrow()),
+                        component.images().entrySet().stream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getValue,
+                                        image -> StackManifests.image(
+                                                        settings.images(), RealFlavours.PREFIX + image.getKey())
+                                                .reference())));
     }
 }

@@ -1,7 +1,6 @@
 package aeterna.chaos.aeterna.plan;
 
 import aeterna.chaos.aeterna.AeternaStack;
-import aeterna.chaos.aeterna.deploy.OperatorManifest;
 import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images.ImageAvailability;
@@ -40,21 +39,13 @@ public final class FlavourOutlook {
                 .forEach(id -> image(ours, id).real().ifPresent(references::add));
         var found = availability.apply(references);
         var chosenFlavours = FlavourResolver.of(FlavourChoice.none())
-                .decide(upstream, ImageMode.AUTO, Map.of(), new FlavourResolver.Source() {
-                    @Override
-                    public Set<String> obtain(Collection<String> wanted) {
-                        // Images that only an operator's manifest names are looked for when they are needed.
-                        return wanted.stream()
-                                .filter(reference -> found.getOrDefault(reference, ImageAvailability.REGISTRY)
-                                        != ImageAvailability.NOWHERE)
-                                .collect(Collectors.toSet());
-                    }
-
-                    @Override
-                    public Set<String> namedBy(String manifest) {
-                        return OperatorManifest.images(manifest);
-                    }
-                });
+                .decide(
+                        upstream,
+                        ImageMode.AUTO,
+                        Map.of(),
+                        wanted -> wanted.stream()
+                                .filter(reference -> found.get(reference) != ImageAvailability.NOWHERE)
+                                .collect(Collectors.toSet()));
         var outlook = new LinkedHashMap<String, String>();
         for (var id : ids) {
             var component = upstream.components().get(id);

@@ -167,7 +167,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
     /**
      * All images of a component by name, including those that only its operator's manifest names.
      *
-     * @param obstacle receives the reason if they are unavailable. A failed pull throws instead
+     * @param obstacle receives the reason if they are unavailable. A failed pull or download throws instead
      */
     private Optional<Map<String, Image>> whole(
             UpstreamComponent component, Set<String> there, Source source, Consumer<String> obstacle) {
@@ -176,14 +176,9 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
             return Optional.empty();
         }
         var beside = new TreeSet<String>();
-        try {
-            component
-                    .operator()
-                    .ifPresent(usual -> beside.addAll(source.namedBy(operators.getOrDefault(component.id(), usual))));
-        } catch (Problem noManifest) {
-            obstacle.accept(noManifest.getMessage());
-            return Optional.empty();
-        }
+        component
+                .operator()
+                .ifPresent(usual -> beside.addAll(source.namedBy(operators.getOrDefault(component.id(), usual))));
         beside.removeAll(component.images().values());
         if (!beside.isEmpty() && lacks(beside, source.obtain(beside), obstacle)) {
             return Optional.empty();
@@ -284,13 +279,8 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
 
                     @Override
                     public Set<String> namedBy(String manifest) {
-                        try {
-                            return OperatorManifest.images(manifest);
-                        } catch (Problem away) {
-                            progress.report(
-                                    "the upstream operator is not used: " + away.getMessage() + ". " + away.remedy());
-                            throw away;
-                        }
+                        return OperatorManifest.of(RealFlavours.read(AeternaProvider.directory(context.home())))
+                                .images(manifest);
                     }
                 },
                 names -> {
@@ -365,7 +355,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
         check(upstream);
         var deployed = new TreeMap<>(upstream.components());
         deployed.keySet().removeAll(profile.leftOut());
-        var real = choose(new RealFlavours(deployed), mode, profile.flavours(), source)
+        var real = choose(new RealFlavours(deployed, Map.of()), mode, profile.flavours(), source)
                 .images();
         var ids = StackManifests.real(upstream, real);
         var all = new LinkedHashMap<>(ours.apply(StackDefinition.images(definition.deployedBy(profile), ids)));

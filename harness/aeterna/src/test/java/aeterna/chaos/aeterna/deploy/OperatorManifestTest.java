@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,13 +44,17 @@ class OperatorManifestTest {
     @TempDir
     private Path folder;
 
+    private OperatorManifest manifests(Map<String, String> checksums) {
+        return new OperatorManifest(checksums, folder, new Retries(new FakeTime()));
+    }
+
     @Test
     void namesWhatItsContainersRun() throws IOException {
         var file = Files.writeString(folder.resolve("operator.yaml"), MANIFEST).toString();
 
-        assertThat(OperatorManifest.images(file))
+        assertThat(manifests(Map.of()).images(file))
                 .containsExactly("quay.io/proxy/kube-rbac-proxy:v0.16.0", "registry.example:5000/operator:1.2");
-        assertThat(OperatorManifest.read(file, Map.of("registry.example:5000/operator:1.2", "mine/operator:2")))
+        assertThat(manifests(Map.of()).read(file, Map.of("registry.example:5000/operator:1.2", "mine/operator:2")))
                 .contains("value: mine/operator:2", "image: \"mine/operator:2\"", "imagePullPolicy: IfNotPresent")
                 .doesNotContain("Always", "operator:1.2");
     }
@@ -64,7 +69,7 @@ class OperatorManifestTest {
     }
 
     @Test
-    void aDownloadIsTriedThreeTimes() throws IOException {
+    void aDownloadIsTriedThreeTimesAndCachedOnlyIfItIsVerified() throws IOException {
         var refusals = new AtomicInteger(2);
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
@@ -76,12 +81,20 @@ class OperatorManifestTest {
         server.start();
         try {
             var address = "http://127.0.0.1:" + server.getAddress().getPort() + "/operator.yaml";
-            var retries = new Retries(new FakeTime());
-            assertThat(OperatorManifest.download(address, retries)).isEqualTo(MANIFEST);
+            assertThat(manifests(Map.of()).images(address)).hasSize(2);
+            assertThatThrownBy(() -> manifests(Map.of(address, DigestUtils.sha256Hex(MANIFEST + "more")))
+                            .images(address))
+                    .hasMessageContaining("does not match its SHA-256");
+            assertThat(folder).isEmptyDirectory();
 
+            var checksum = DigestUtils.sha256Hex(MANIFEST);
+            var pinned = manifests(Map.of(address, checksum));
+            assertThat(pinned.images(address)).hasSize(2);
             refusals.set(3);
-            assertThatThrownBy(() -> OperatorManifest.download(address, retries))
-                    .hasMessageEndingWith("answered 429");
+            assertThat(pinned.images(address)).hasSize(2);
+
+            Files.writeString(folder.resolve(checksum + ".yaml"), MANIFEST.substring(0, 20));
+            assertThatThrownBy(() -> pinned.images(address)).hasMessageEndingWith("answered 429");
         } finally {
             server.stop(0);
         }

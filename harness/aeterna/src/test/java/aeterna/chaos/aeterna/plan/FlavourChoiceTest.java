@@ -269,4 +269,25 @@ class FlavourChoiceTest {
         assertThatThrownBy(() -> choose(Map.of("api", "offline"), named, ImageMode.AUTO))
                 .hasMessageContaining("would ignore the image");
     }
+
+    @Test
+    void aManifestThatCannotBeDownloadedIsNotAnsweredWithASubstitute() {
+        there("cache");
+        var source = new FlavourResolver.Source() {
+            @Override
+            public Set<String> obtain(Collection<String> references) {
+                return FlavourChoiceTest.this.obtain(references);
+            }
+
+            @Override
+            public Set<String> namedBy(String manifest) {
+                assertThat(UPSTREAM.checksums()).containsKey(manifest);
+                throw new Problem("answered 429", "Try again later.");
+            }
+        };
+
+        assertThatThrownBy(() ->
+                        FlavourResolver.of(FlavourChoice.none()).decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
+                .hasMessage("answered 429");
+    }
 }

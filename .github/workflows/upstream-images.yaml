@@ -1,0 +1,31 @@
+# Runs the README's first command and the smoke group on upstream's images. With --images real, nothing falls back to a local build.
+name: upstream-images
+on:
+  schedule:
+    - cron: "43 4 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  chaos:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+        select: [power-off-node, smoke]
+        include:
+          - select: power-off-node
+            stack: examples/website/stack.yaml
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./action
+        with:
+          free-disk: true
+          stack: ${{ matrix.stack }}
+          select: ${{ matrix.select }}
+          arguments: --images=real
+          name: ${{ matrix.select }}-${{ strategy.job-index }}
