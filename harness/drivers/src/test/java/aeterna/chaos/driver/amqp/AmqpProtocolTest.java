@@ -218,4 +218,17 @@ class AmqpProtocolTest extends ProtocolContract {
     void rejectsSettingsThatCannotWork(String path, String keys) {
         assertThatThrownBy(() -> connect(path, keys)).isInstanceOf(Problem.class);
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 2"})
+    void aConnectionOutlivesItsChannelUnlessTheLibraryReconnects(boolean reconnects, int connections) throws Exception {
+        try (var session = connect("", "reconnectOnError: " + reconnects).open(Op.Connection.REUSED)) {
+            rabbit.connections.set(0);
+            rabbit.refuses = true;
+            assertThat(session.write("a", WAIT).error()).contains("ACCESS_REFUSED");
+            rabbit.refuses = false;
+            assertThat(session.write("b", WAIT).outcome()).isEqualTo(Op.Outcome.OK);
+            assertThat(rabbit.connections).hasValue(connections);
+        }
+    }
 }

@@ -20,14 +20,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** An AMQP broker on loopback, with one channel for each connection. It delivers when a consumer asks for the queue's state. */
+/** An AMQP broker on loopback, with one channel at a time for each connection. It delivers when a consumer asks for the queue's state. */
 final class FakeRabbit implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent") // Messages are never compared.
     private record Stored(AMQP.BasicProperties properties, byte[] body, boolean redelivered) {}
 
     private final ServerSocket listener = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
     private final Map<String, Deque<Stored>> queues = new HashMap<>();
+    final AtomicInteger connections = new AtomicInteger();
+
+    /** It closes the channel of each publish. */
+    volatile boolean refuses;
+
     volatile boolean nacks;
     volatile int otherConsumers;
     /** Like a quorum queue with a slow leader, it reports no consumers. */
@@ -79,6 +85,7 @@ final class FakeRabbit implements AutoCloseable {
         private boolean confirming;
         private long published;
         private long delivered;
+        private int channel;
 
         Peer(Socket socket) throws IOException {
             this.socket = socket;
@@ -88,6 +95,7 @@ final class FakeRabbit implements AutoCloseable {
         @Override
         public Void call() throws IOException {
             try (socket) {
+                connections.incrementAndGet();
                 socket.getInputStream().skipNBytes(8);
                 send(new AMQImpl.Connection.Start(
                         0,
@@ -102,6 +110,7 @@ final class FakeRabbit implements AutoCloseable {
                     while (frame.getType() == AMQP.FRAME_HEARTBEAT || !command.handleFrame(frame)) {
                         frame = frames.readFrame();
                     }
+                    channel = frame.getChannel();
                     synchronized (FakeRabbit.this) {
                         answer(command);
                     }
@@ -118,7 +127,7 @@ final class FakeRabbit implements AutoCloseable {
                                             .getResponse()
                                             .toString()
                                             .endsWith("guest")
-                                    ? new AMQImpl.Connection.Tune(1, 131_072, 0)
+                                    ? new AMQImpl.Connection.Tune(2, 131_072, 0)
                                     : new AMQImpl.Connection.Close(403, "ACCESS_REFUSED - Login was refused", 0, 0));
                 case "connection.open" ->
                     send(
@@ -133,6 +142,7 @@ final class FakeRabbit implements AutoCloseable {
                     send(new AMQImpl.Connection.CloseOk());
                 }
                 case "channel.open" -> send(new AMQImpl.Channel.OpenOk(LongStringHelper.asLongString("")));
+                case "channel.close-ok" -> confirming = false;
                 case "basic.qos" -> send(new AMQImpl.Basic.QosOk());
                 case "confirm.select" -> {
                     confirming = true;
@@ -184,6 +194,10 @@ final class FakeRabbit implements AutoCloseable {
         }
 
         private void publish(AMQP.Basic.Publish method, Stored message) throws IOException {
+            if (refuses) {
+                send(new AMQImpl.Channel.Close(403, "ACCESS_REFUSED", 0, 0));
+                return;
+            }
             deliveryMode = message.properties().getDeliveryMode();
             if (queues.containsKey(method.getRoutingKey())) {
                 queues.get(method.getRoutingKey()).add(message);
@@ -197,13 +211,13 @@ final class FakeRabbit implements AutoCloseable {
         }
 
         private void send(Method method) throws IOException {
-            frames.writeFrame(method.toFrame(method.protocolMethodName().startsWith("connection") ? 0 : 1));
+            frames.writeFrame(method.toFrame(method.protocolMethodName().startsWith("connection") ? 0 : channel));
         }
 
         private void send(Method method, Stored message) throws IOException {
             send(method);
-            frames.writeFrame(message.properties().toFrame(1, message.body().length));
-            frames.writeFrame(new Frame(AMQP.FRAME_BODY, 1, ByteBuffer.wrap(message.body())));
+            frames.writeFrame(message.properties().toFrame(channel, message.body().length));
+            frames.writeFrame(new Frame(AMQP.FRAME_BODY, channel, ByteBuffer.wrap(message.body())));
         }
     }
 }
