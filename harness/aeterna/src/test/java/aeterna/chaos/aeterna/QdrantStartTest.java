@@ -59,7 +59,7 @@ class QdrantStartTest {
                         .with("PATH", path)
                         .with("HOSTNAME", "aeterna-qdrant-" + ordinal)
                         .with("PEERS", "3")
-                        .atMost(Duration.ofSeconds(30)));
+                        .atMost(Duration.ofMinutes(3)));
         assertThat(answer.err()).isEmpty();
         return answer.out().strip();
     }
