@@ -83,7 +83,7 @@ func runDelay(args []string, _ io.Writer) error {
 	if err != nil {
 		return err
 	}
-	// A second processor would wait in Go's network poller, and wake up for each packet.
+	// A second thread would wait in Go's network poller, and wake up for each packet.
 	runtime.GOMAXPROCS(1)
 	var failed error
 	err = socket.Control(func(fd uintptr) { failed = delayPackets(fd, uint16(queue), latency, jitter) })
