@@ -1,6 +1,7 @@
 package aeterna.chaos.aeterna.deploy;
 
 import aeterna.chaos.image.BuildCache;
+import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.ProxyVariables;
 import aeterna.chaos.time.Retries;
@@ -66,17 +67,13 @@ public record OperatorManifest(Map<String, String> checksums, Path cache, Retrie
 
     /** Rejects an unreadable file. A URL is not fetched yet. */
     public static void check(String source) {
-        if (!isRemote(source)) {
+        if (!RemoteManifests.isUrl(source)) {
             file(source);
         }
     }
 
-    private static boolean isRemote(String source) {
-        return source.matches("https?://.*");
-    }
-
     private String text(String source) {
-        if (!isRemote(source)) {
+        if (!RemoteManifests.isUrl(source)) {
             return file(source);
         }
         return checksums.containsKey(source)

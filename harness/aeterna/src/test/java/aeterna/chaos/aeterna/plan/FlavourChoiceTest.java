@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,18 +141,10 @@ class FlavourChoiceTest {
     @Test
     void whatAnOperatorsManifestNamesBesideIsNeededToo() {
         there("cache");
-        var source = new FlavourResolver.Source() {
-            @Override
-            public Set<String> obtain(Collection<String> references) {
-                return FlavourChoiceTest.this.obtain(references);
-            }
-
-            @Override
-            public Set<String> namedBy(String manifest) {
-                assertThat(manifest).startsWith("https://").endsWith("dragonfly-operator.yaml");
-                return Set.of("quay.io/proxy:1", UPSTREAM.get("cache").images().get("cache-operator"));
-            }
-        };
+        var source = withManifests(manifest -> {
+            assertThat(manifest).startsWith("https://").endsWith("dragonfly-operator.yaml");
+            return Set.of("quay.io/proxy:1", UPSTREAM.get("cache").images().get("cache-operator"));
+        });
 
         assertThat(FlavourResolver.of(FlavourChoice.none()).decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
                 .satisfies(chosenFlavours -> assertThat(real(chosenFlavours)).isEmpty())
@@ -273,7 +266,18 @@ class FlavourChoiceTest {
     @Test
     void aManifestThatCannotBeDownloadedIsNotAnsweredWithASubstitute() {
         there("cache");
-        var source = new FlavourResolver.Source() {
+        var source = withManifests(manifest -> {
+            assertThat(UPSTREAM.checksums()).containsKey(manifest);
+            throw new Problem("answered 429", "Try again later.");
+        });
+
+        assertThatThrownBy(() ->
+                        FlavourResolver.of(FlavourChoice.none()).decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
+                .hasMessage("answered 429");
+    }
+
+    private FlavourResolver.Source withManifests(Function<String, Set<String>> images) {
+        return new FlavourResolver.Source() {
             @Override
             public Set<String> obtain(Collection<String> references) {
                 return FlavourChoiceTest.this.obtain(references);
@@ -281,13 +285,8 @@ class FlavourChoiceTest {
 
             @Override
             public Set<String> namedBy(String manifest) {
-                assertThat(UPSTREAM.checksums()).containsKey(manifest);
-                throw new Problem("answered 429", "Try again later.");
+                return images.apply(manifest);
             }
         };
-
-        assertThatThrownBy(() ->
-                        FlavourResolver.of(FlavourChoice.none()).decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
-                .hasMessage("answered 429");
     }
 }
