@@ -510,9 +510,25 @@
             <!-- The scenarios: mvn verify -Pchaos [-Dit.test=Class[#method]]. src/test/pom.xml runs them. -->
             <id>chaos</id>
             <properties>
-                <!-- The harness's unit tests say nothing about the stack, and would delay the first scenario by minutes. -->
+                <!-- The harness's own tests and linters say nothing about the stack, and would delay the first scenario by minutes. -->
                 <chaos.skipUnitTests>true</chaos.skipUnitTests>
+                <spotless.check.skip>true</spotless.check.skip>
+                <maven.source.skip>true</maven.source.skip>
             </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <!-- Applies only to the tests. -->
+                            <skip>${chaos.skipUnitTests}</skip>
+                            <compilerArgs combine.self="override"/>
+                            <annotationProcessorPaths combine.self="override"/>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
         <profile>
             <!-- Writes harness/MODULE/target/site/jacoco, from that module's own tests. -->

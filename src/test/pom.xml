@@ -183,6 +183,8 @@
                                     <includes>
                                         <include>**/*Scenario.java</include>
                                     </includes>
+                                    <!-- The same order on every host. It begins with the zone outages, which have the least margin. -->
+                                    <runOrder>reversealphabetical</runOrder>
                                     <excludedGroups>${excludedGroups},${scenarios.onRequest}</excludedGroups>
                                 </configuration>
                             </execution>
