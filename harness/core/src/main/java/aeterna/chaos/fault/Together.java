@@ -76,6 +76,12 @@ public final class Together implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
+    public double hostCpus() {
+        return faults.stream().mapToDouble(Fault::hostCpus).sum();
+    }
+
+    @Override
+    @API(status = INTERNAL)
     public Optional<Floor> nodeDetection(Testbed testbed) {
         return faults.stream()
                 .flatMap(fault -> fault.nodeDetection(testbed).stream())

@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import aeterna.chaos.attribution.IntervalIndex;
 import aeterna.chaos.check.Outages;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.RunEvent.ShortageResponse;
@@ -14,15 +15,18 @@ import java.util.function.ToDoubleFunction;
 import org.apache.commons.lang3.ObjectUtils;
 
 /** Reads from a history whether the host had CPU to spare. */
-final class SpareCpu {
+public final class SpareCpu {
     /** The idle CPUs that a failover needs. */
     static final double NEEDED = 0.7;
 
     /** What it needs if timers leave it little of the promised time. */
-    static final double NEEDED_IN_A_HURRY = 1;
+    private static final double NEEDED_IN_A_HURRY = 1;
 
     /** With fewer idle CPUs, the host does not even carry the load. */
     private static final double SATURATED = 0.1;
+
+    /** About what the clients use in addition when their rates are doubled. */
+    private static final double DOUBLING = 0.25;
 
     private static final Duration RECENT = Duration.ofSeconds(10);
     private static final int LEAST_SAMPLES = 3;
@@ -34,15 +38,11 @@ final class SpareCpu {
 
     /** The shortage in the last seconds; empty if a failover has enough CPU, or the host is not measured. */
     static Optional<RunEvent.CpuShortage> shortage(History history, long now, double wanted, ShortageResponse planned) {
-        var loads = history.all(RunEvent.CpuWaited.class)
-                .filter(sample -> sample.at() > now - RECENT.toNanos())
-                .flatMap(sample -> sample.host().stream())
-                .filter(load -> load.idle().isPresent())
-                .toList();
+        var loads = loadsBefore(history, now);
         if (loads.size() < LEAST_SAMPLES) {
             return Optional.empty();
         }
-        var idle = median(loads, load -> load.idle().orElseThrow());
+        var idle = idle(loads);
         if (idle >= wanted) {
             return Optional.empty();
         }
@@ -51,6 +51,29 @@ final class SpareCpu {
         // A host that carries the lowest load can still show that a promise is kept.
         var response = planned == ShortageResponse.REFUSE && idle >= SATURATED ? ShortageResponse.PROCEED : planned;
         return Optional.of(new RunEvent.CpuShortage(now, cpus, idle, needed, response));
+    }
+
+    /** The idle CPUs that a failover wants before rates of that percentage are halved. Only the first halving costs no time. */
+    static double wanted(int percent, boolean inAHurry) {
+        return inAHurry && percent == ExperimentConditions.FULL_RATE ? NEEDED_IN_A_HURRY : NEEDED;
+    }
+
+    /** Whether any failover would probably have had enough CPU at twice the rates of that attempt. True if that is unknown. */
+    public static boolean allowsDoubling(History attempt) {
+        var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
+        return loads.size() < LEAST_SAMPLES || idle(loads) >= wanted(2 * attempt.fittedPercent(), true) + DOUBLING;
+    }
+
+    private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {
+        return history.all(RunEvent.CpuWaited.class)
+                .filter(sample -> sample.at() > moment - RECENT.toNanos() && sample.at() <= moment)
+                .flatMap(sample -> sample.host().stream())
+                .filter(load -> load.idle().isPresent())
+                .toList();
+    }
+
+    private static double idle(List<RunEvent.HostLoad> loads) {
+        return median(loads, load -> load.idle().orElseThrow());
     }
 
     /** Whether the host has had idle CPU time in a whole sample since that moment, or is not measured. */

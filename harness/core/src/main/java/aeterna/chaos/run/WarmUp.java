@@ -86,8 +86,9 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
                 .filter(Promise::limitsOutages)
                 .flatMap(promise -> promise.limit().stream())
                 .anyMatch(limit -> floor.compareTo(limit) < 0 && floor.toMillis() >= TIGHT_FLOOR * limit.toMillis());
-        var forFailover = tight ? SpareCpu.NEEDED_IN_A_HURRY : SpareCpu.NEEDED;
-        return load.mayFall() ? forFailover + experiment.fault().hostCpus() : SpareCpu.NEEDED;
+        return load.mayFall()
+                ? SpareCpu.wanted(load.percent(), tight) + experiment.fault().hostCpus()
+                : SpareCpu.NEEDED;
     }
 
     /** Decided before the injection, so that the load cannot depend on the outcome. */

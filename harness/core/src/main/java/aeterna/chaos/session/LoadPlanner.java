@@ -8,6 +8,7 @@ import aeterna.chaos.model.RunEvent.ShortageResponse;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.LoadLevel;
+import aeterna.chaos.run.SpareCpu;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -75,10 +76,11 @@ final class LoadPlanner {
                 .map(Baseline.ScenarioBaseline::fittedPercent);
     }
 
-    /** One step above the previous experiment. A slow host then wastes at most one warm-up, and a brief shortage does not last. */
+    /** The previous experiment's rate, or twice that if it left enough CPU. A brief shortage then does not last. */
     private int firstGuess(StackVersion version) {
         return last(attempts.apply(version).stream())
-                .map(previous -> Math.min(ExperimentConditions.FULL_RATE, 2 * previous.fittedPercent()))
+                .map(previous -> previous.fittedPercent() * (SpareCpu.allowsDoubling(previous) ? 2 : 1))
+                .map(percent -> Math.min(ExperimentConditions.FULL_RATE, percent))
                 .orElse(ExperimentConditions.FULL_RATE);
     }
 

@@ -124,7 +124,16 @@ class ClientsTest {
         assertThat(clients(Workload.together(Reads.through(database), new DefaultRates(declared))
                         .lowered(cut)))
                 .map(client -> client.spacing().toMillis())
-                .containsExactly(400L, 200L, 800L, 800L, 800L, 800L);
+                .containsExactly(400L, 200L, 600L, 600L, 600L, 600L);
+    }
+
+    @Test
+    void halfTheRatesKeepEveryWindowWithinThirtySeconds() {
+        var declared = Workload.together(
+                Reads.through(database), Reads.through(web, ofMillis(250)), Reads.through(web, ofSeconds(1)));
+        assertThat(clients(declared.lowered(new RateCut(50, Optional.empty(), true))))
+                .map(client -> client.spacing().toMillis())
+                .containsExactly(200L, 100L, 300L, 300L, 1000L, 1000L);
     }
 
     @Test

@@ -39,6 +39,15 @@ record Schedule(List<StepSpec> steps, FaultBuilder builder, boolean safetyOnly) 
                 .collect(Collectors.toSet());
     }
 
+    /** The most that one step uses. Steps seldom overlap with another of their kind. */
+    @Override
+    public double hostCpus() {
+        return steps.stream()
+                .mapToDouble(step -> builder.build(step.fault()).hostCpus())
+                .max()
+                .orElse(0);
+    }
+
     /** A schedule has no single target, witness or rollback, so it cannot be part of another fault. */
     @Override
     public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
