@@ -139,10 +139,24 @@ class LoadFittingTest {
     }
 
     @Test
-    void theResultSaysWhatCouldBeMissedAndTheNextExperimentTriesMore() {
+    void theResultSaysWhatCouldBeMissed() {
         assertThat(VerdictConditions.notes(run(3, same -> same).history()))
                 .anySatisfy(note -> assertThat(note).contains("25%", "less than 0.8 s"));
-        assertThat(next("Other.one", StackVersion.RELEASE).percent()).isEqualTo(50);
+    }
+
+    /** In the second case, only a passing shortage has lowered the rate. */
+    @ParameterizedTest
+    @CsvSource({"1.2, 0, 50", "0.2, 35, 100", "3, 0, 25", "2, 0, 50"})
+    void theNextExperimentTriesMoreOnlyIfCpuWasLeft(double cpus, int busySeconds, int next) {
+        busyUntil = rig.time.nanos() + ofSeconds(busySeconds).toNanos();
+        assertThat(run(cpus, same -> same).history().fittedPercent()).isLessThan(100);
+        assertThat(next("Other.one", StackVersion.RELEASE).percent()).isEqualTo(next);
+    }
+
+    @Test
+    void aTightFailoverDoesNotCostTheTimeOfTheLowestRate() {
+        run(1.4, usual -> usual.alsoPromise(Promises.servedAgainWithin(ofSeconds(15))));
+        assertThat(rates()).isEqualTo("100 50");
     }
 
     @Test
