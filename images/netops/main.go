@@ -59,6 +59,7 @@ func commands() []command {
 		{name: "arp", synopsis: "--container ID [--container ID …]", run: runARP},
 		{name: "connections", synopsis: "--container ID [--container ID …]", run: runConnections},
 		{name: "sockets", synopsis: "--container ID [--container ID …]", run: runSockets},
+		{name: "inspect", synopsis: "--container ID [--container ID …] [--pod UID …] [--text T …]", run: runInspect},
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
 		{name: "stress", synopsis: "hold|work --tag T --container ID --pod UID --member ID [--threads N --percent N] [--mebibytes N] | look --container ID …", runContext: runStress},
 		{name: "skew", synopsis: "set --container ID --pod UID --offset 5m | look --container ID … | tell", run: runSkew},

@@ -63,6 +63,34 @@ public sealed interface Diagnostic extends Entry {
         }
     }
 
+    /**
+     * A pod's network, while a promise was overdue or after the experiment.
+     *
+     * @param uid the pod's
+     * @param listening the ports on which it accepted TCP connections from other pods
+     * @param callers the uids of the pods with an open or recently closed connection to it
+     */
+    record PortsSeen(long at, String uid, List<Integer> listening, List<String> callers) implements Diagnostic {}
+
+    /**
+     * A running container, after the experiment.
+     *
+     * @param uid its pod's
+     * @param program the name of the process that gets the stop signal
+     * @param ignoresStop whether that signal has no effect
+     * @param lockedFiles the files on which it holds an exclusive lock
+     * @param keyDirectories where it has stored the clients' latest keys; searched only after a loss of data
+     */
+    record ContainerSeen(
+            long at,
+            String uid,
+            String container,
+            String program,
+            boolean ignoresStop,
+            List<String> lockedFiles,
+            List<String> keyDirectories)
+            implements Diagnostic {}
+
     /** An observation in another namespace of the stack than its main one. Promises are about the main namespace only. */
     record InNamespace(long at, String namespace, Entry seen) implements Diagnostic {}
 

@@ -226,6 +226,12 @@ public record Finding(
         return verdict == Verdict.BROKEN || excused || starved() || reason == Reason.IMMOVABLE_VOLUME || overLimit();
     }
 
+    /** Whether it found that acknowledged writes are gone. */
+    @API(status = INTERNAL)
+    public boolean lostData() {
+        return reason == Reason.DATA_LOST || reason == Reason.OLD_DATA_LOST;
+    }
+
     /** Whether it is a miss that the host's lack of CPUs may explain. */
     @API(status = INTERNAL)
     public boolean starved() {

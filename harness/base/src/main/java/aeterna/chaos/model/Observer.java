@@ -19,6 +19,12 @@ public interface Observer {
         return false;
     }
 
+    /** Whether a diagnosis of an outage is needed again and again while the outage lasts. */
+    @API(status = INTERNAL)
+    default boolean repeatsDuringOutage() {
+        return false;
+    }
+
     /** A watch under way. */
     interface Watch extends AutoCloseable {
         /** Called once the fault's targets are chosen, just before it is injected. */

@@ -159,6 +159,15 @@ public interface Testbed extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * The running containers of these pods; none without node access.
+     *
+     * @param texts what to look for in their recently changed files
+     */
+    default List<InspectedContainer> inspect(Collection<String> podUids, Collection<String> texts) {
+        return List.of();
+    }
+
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */
     default Volumes volumes() {
         throw unsupported("access to pod volumes");

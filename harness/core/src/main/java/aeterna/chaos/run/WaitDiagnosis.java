@@ -13,6 +13,9 @@ final class WaitDiagnosis {
     /** The total timeout. The components are queried concurrently. */
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
+
+    private final AtomicBoolean repeating = new AtomicBoolean();
     private final List<Observer> components;
     private final Timekeeper time;
     private final RunRecorder notes;
@@ -31,7 +34,28 @@ final class WaitDiagnosis {
         time.at(time.nanos() + limit.toNanos(), () -> {
             try {
                 if (!over && !served.getAsBoolean()) {
+                    if (!repeating.getAndSet(true)) {
+                        repeatAfter(FIRST_PAUSE, served);
+                    }
                     ask();
+                }
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /** The pauses grow, because each query takes CPU time from the recovery. */
+    private void repeatAfter(Duration pause, BooleanSupplier served) {
+        var repeated = components.stream().filter(Observer::repeatsDuringOutage).toList();
+        if (repeated.isEmpty()) {
+            return;
+        }
+        time.at(time.nanos() + pause.toNanos(), () -> {
+            try {
+                if (!over && !served.getAsBoolean()) {
+                    ask(repeated);
+                    repeatAfter(pause.plus(pause.dividedBy(4)), served);
                 }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
@@ -49,9 +73,13 @@ final class WaitDiagnosis {
     /** Queries all components and waits for their responses. */
     void ask() throws InterruptedException {
         asked = true;
-        var unanswered = new AtomicInteger(components.size());
+        ask(components);
+    }
+
+    private void ask(List<Observer> chosen) throws InterruptedException {
+        var unanswered = new AtomicInteger(chosen.size());
         var late = new AtomicBoolean();
-        components.forEach(component -> time.at(time.nanos(), () -> {
+        chosen.forEach(component -> time.at(time.nanos(), () -> {
             try {
                 notes.attempt(
                         "component diagnostics",

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.Series;
 import aeterna.chaos.model.results.TrialAttempts;
+import aeterna.chaos.observe.PodInspection;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.LoadLevel;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Gives each scenario a steady stack of the right version, and a runner. */
 public final class ScenarioRuns {
@@ -223,6 +225,11 @@ public final class ScenarioRuns {
         var setup = tested.setup();
         var stack = tested.stack();
         var watch = StackObservers.of(setup.testbed(), stack, setup.plan().otherNamespaces(), time);
+        var namespaces = Stream.concat(Stream.of(stack.namespace()), setup.plan().otherNamespaces().stream());
+        var inspection = Optional.of(new PodInspection(setup.testbed(), namespaces.toList(), time))
+                .filter(any -> setup.testbed().disposable());
+        // Only rules that can follow a client's Service use what the pods did during the outage.
+        var duringOutage = inspection.filter(any -> !stack.clientServices().isEmpty());
         return new RunContext(
                 setting,
                 watch.observers().stream()
@@ -230,7 +237,7 @@ public final class ScenarioRuns {
                                 || Math.min(load.percent(), request.trials().ratePercent())
                                         >= ExperimentConditions.FULL_RATE)
                         .toList(),
-                stack.waits(time),
+                Stream.concat(stack.waits(time).stream(), duringOutage.stream()).toList(),
                 setup.testbed().disposable() ? stack::repair : List::of,
                 watch.maskedEvidence(setup.mask()),
                 folder.evidence(setting),
@@ -241,6 +248,7 @@ public final class ScenarioRuns {
                         setup.plan(),
                         () -> setup.selected().contents().objects(),
                         watch.logs(),
+                        inspection,
                         setup.mask()),
                 load);
     }

@@ -102,6 +102,8 @@ class HistoryFileTest {
                                 Optional.of(new PodState.Exit("main", 137, "OOMKilled")))))
                 .add(new Diagnostic.EventSeen(8, "Unhealthy", "Pod/b", "Liveness probe failed", 3))
                 .add(new Diagnostic.HalfOpenConnections(8, "a/b", "a/c", "10.42.1.2:5432", 10, 0))
+                .add(new Diagnostic.PortsSeen(8, "uid", List.of(8080), List.of("other")))
+                .add(new Diagnostic.ContainerSeen(8, "uid", "web", "sh", true, List.of("/data/lock"), List.of("/data")))
                 .add(new Diagnostic.InNamespace(8, "c", new Entry.RouteSeen(8, "db", List.of("db-0"))))
                 .add(new Diagnostic.CpuThrottled(8, Map.of("uid", seconds)))
                 .add(new RunEvent.WaitingForVolumes(8, Set.of("uid")))

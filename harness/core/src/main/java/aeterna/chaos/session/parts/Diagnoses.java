@@ -7,25 +7,33 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.observe.LogChanges;
+import aeterna.chaos.observe.PodInspection;
 import aeterna.chaos.observe.TerminationLogs;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.yaml.Yaml;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The steps that explain a BROKEN result: reading the logs, and then applying the rules that are on the class path. */
+/** The steps that explain a BROKEN result: inspecting the pods, reading their logs, and applying the rules that are on the class path. */
 public final class Diagnoses {
     private Diagnoses() {}
 
     /** The manifests are read only after a BROKEN result. */
     public static List<Function<History, List<Entry>>> of(
-            Testbed testbed, StackPlan plan, Supplier<List<Yaml>> objects, TerminationLogs logs, SecretMask mask) {
+            Testbed testbed,
+            StackPlan plan,
+            Supplier<List<Yaml>> objects,
+            TerminationLogs logs,
+            Optional<PodInspection> inspection,
+            SecretMask mask) {
         return List.of(
+                history -> inspection.map(pods -> pods.after(history)).orElse(List.of()),
                 history -> Stream.concat(
                                 Stream.of(plan.namespace()),
                                 plan.otherNamespaces().stream().filter(any -> testbed.disposable()))

@@ -1,9 +1,12 @@
 package aeterna.chaos.cluster.docker.node;
 
+import aeterna.chaos.cluster.InspectedContainer;
 import aeterna.chaos.cluster.NodeProcesses;
 import aeterna.chaos.cluster.NodeProcesses.ProcessCounts;
 import aeterna.chaos.cluster.PodProcesses;
 import aeterna.chaos.model.Place;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -44,6 +47,29 @@ public record NodePodProcesses(Netops netops) implements PodProcesses {
     private static ProcessCounts tally(JsonNode tally) {
         return new ProcessCounts(
                 tally.get("processes").asInt(), tally.get("held").asInt());
+    }
+
+    /** The containers of those of the pods whose nodes have power. */
+    public List<InspectedContainer> inspect(Collection<String> podUids, Collection<String> texts) {
+        var command = Stream.of(
+                        Stream.of("inspect"),
+                        podUids.stream().flatMap(uid -> Stream.of("--pod", uid)),
+                        texts.stream().flatMap(text -> Stream.of("--text", text)))
+                .flatMap(Function.identity());
+        return netops.runOn(netops.running().values(), command.toArray(String[]::new)).stream()
+                .map(report -> new InspectedContainer(
+                        report.get("pod").asString(),
+                        report.get("member").asString(),
+                        report.get("program").asString(),
+                        report.get("ignores_stop").asBoolean(),
+                        report.get("ports").valueStream().map(JsonNode::asInt).toList(),
+                        strings(report.get("locked")),
+                        strings(report.get("holding"))))
+                .toList();
+    }
+
+    private static List<String> strings(JsonNode array) {
+        return array.valueStream().map(JsonNode::asString).toList();
     }
 
     @Override

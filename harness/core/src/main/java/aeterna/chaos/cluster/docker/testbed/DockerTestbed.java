@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Clocks;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.CpuWaitListener;
 import aeterna.chaos.cluster.Disks;
+import aeterna.chaos.cluster.InspectedContainer;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
@@ -19,6 +20,7 @@ import aeterna.chaos.cluster.docker.Identity;
 import aeterna.chaos.cluster.docker.node.Netops;
 import aeterna.chaos.cluster.docker.node.NodeConnections;
 import aeterna.chaos.cluster.docker.node.NodeCpuWaits;
+import aeterna.chaos.cluster.docker.node.NodePodProcesses;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -99,6 +101,11 @@ record DockerTestbed(
     @Override
     public List<PodSocket> sockets(Collection<String> nodes) {
         return NodeConnections.sockets(netops, nodes);
+    }
+
+    @Override
+    public List<InspectedContainer> inspect(Collection<String> podUids, Collection<String> texts) {
+        return new NodePodProcesses(netops).inspect(podUids, texts);
     }
 
     @Override
