@@ -1,16 +1,18 @@
 package aeterna.chaos.audit.cause;
 
+import aeterna.chaos.audit.kubernetes.lifecycle.ReadinessRules;
+import aeterna.chaos.audit.kubernetes.network.ServiceRules;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The causes of requests that went to an endpoint which did not serve them. */
-record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
+record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSet workload) {
     private static final String READINESS = "readinessProbe";
     private static final String FAST = "periodSeconds: 1, failureThreshold: 2";
 
@@ -20,7 +22,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                 this::unreadyPublished,
                 this::notRemoved,
                 new Shutdowns(facts, failure, hop, workload)::cause,
-                this::starting,
+                new NewEndpoints(facts, failure, path, hop, workload)::cause,
                 this::localOnly);
     }
 
@@ -58,7 +60,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
     }
 
     private Optional<FoundCause> unreadyPublished() {
-        var setting = "publishNotReadyAddresses: false";
+        var setting = Remedies.ONLY_READY_PODS;
         return published()
                 .map(place -> FoundCause.of(
                                 "unready-published",
@@ -68,7 +70,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                         + " that are not Ready.")
                         .fixedBy(hop.manifest(facts)
                                 .map(service ->
-                                        new Fixes(facts).ofObject(service, setting, "spec: {" + setting + "}"))));
+                                        new Fixes(facts).ofObject(service, setting, Remedies.ofSpec(setting)))));
     }
 
     /** Some pods hung or were disturbed, and stayed endpoints while others could have served. */
@@ -130,71 +132,8 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                     place,
                                     kept + ", because its readiness probe (" + ProbeFixes.words(container, READINESS)
                                             + ") did not take it out."))
-                    .advising("Use a readiness probe that sends a request to the application, with " + FAST + ".");
+                    .advising(probe.isEmpty() ? ReadinessRules.NO_READINESS : ReadinessRules.ALWAYS_READY);
         });
-    }
-
-    /** New endpoints that could not serve yet. The failures begin with one of them, and end by themselves. */
-    private Optional<FoundCause> starting() {
-        var began = hop.joins(facts, workload).stream()
-                .anyMatch(at -> failure.shareIn(Spans.of(at, at + Facts.BLUR)) > 0
-                        && at <= failure.from() + (failure.to() - failure.from()) * (1 - Failure.MOST));
-        if (!began
-                || !failure.isMostlyIn(hop.sinceJoining(facts, workload))
-                || container().isEmpty()) {
-            return Optional.empty();
-        }
-        var container = container().get();
-        var stopping = Spans.union(workload.before().stream().map(pod -> pod.in(PodStep.TERMINATING)));
-        if (container.has(READINESS) && failure.shareIn(stopping) >= 0.9) {
-            // The old pods may just as well be the ones that failed.
-            return Optional.empty();
-        }
-        var refused = hop.caller()
-                .map(caller -> facts.log(caller).stream()
-                        .anyMatch(line -> line.text().toLowerCase(Locale.ROOT).contains("refused")
-                                && line.last() >= failure.to() - Facts.BLUR))
-                .orElseGet(failure::wasRefused);
-        var finishedStarting = workload.pods().stream()
-                .flatMap(facts::log)
-                .anyMatch(line -> Math.abs(line.first() - failure.to()) < Facts.BLUR);
-        // Pods that failed until they were replaced, as by a rollback, did not just start late.
-        var neverServed = failure.open()
-                || workload.successors().stream()
-                        .anyMatch(pod -> !hop.routedTo(pod).isEmpty() && pod.stopped() < failure.to() + Facts.BLUR);
-        if (hop.caller().isPresent() && (neverServed || !(refused || finishedStarting))) {
-            // The caller may just as well hold on to the old pods.
-            return Optional.empty();
-        }
-        var place = ProbeFixes.place(Optional.of(container), READINESS);
-        if (neverServed) {
-            return Optional.of(FoundCause.of(
-                    "ready-but-failing",
-                    workload,
-                    container.has(READINESS) ? Optional.empty() : place,
-                    "The new pods of " + workload.title() + " are Ready, but do not serve the requests"
-                            + (container.has(READINESS) ? "." : ", and no readiness probe checks them.")));
-        }
-        var fix = hop.port(facts)
-                .filter(any -> refused && !container.has(READINESS))
-                .map(port -> ProbeFixes.set(
-                        facts, workload, container, READINESS, "tcpSocket: {port: " + port + "}, periodSeconds: 1"));
-        return Optional.of((container.has(READINESS)
-                        ? FoundCause.of(
-                                "ready-too-early",
-                                workload,
-                                place,
-                                "The readiness probe of " + workload.title() + " ("
-                                        + ProbeFixes.words(container, READINESS)
-                                        + ") passes before a new pod can serve.")
-                        : FoundCause.of(
-                                "no-readiness-probe",
-                                workload,
-                                place,
-                                workload.title()
-                                        + " has no readiness probe, so its new pods get requests before they can serve."))
-                .fixedBy(fix)
-                .orAdvising("Use a readiness probe that passes only when the application can serve."));
     }
 
     /** A Service that routes only within a node, while a caller's node had no endpoint. */
@@ -206,17 +145,14 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                         .without(routed(pod -> pod.node().equals(caller.node()) ? facts.working(pod) : Spans.NONE))));
         return hop.manifest(facts)
                 .filter(any -> failure.isMostlyIn(stranded))
-                .flatMap(
-                        service -> service.matching("Local", "spec", "internalTrafficPolicy")
-                                .map(
-                                        place -> FoundCause.of(
-                                                        "local-traffic-only",
-                                                        workload,
-                                                        Optional.of(place),
-                                                        "Service " + hop.service()
-                                                                + " routes only within a node, and a caller's node had no Ready pod of "
-                                                                + workload.title() + ".")
-                                                .advising(
-                                                        "Set internalTrafficPolicy: Cluster, unless the traffic must stay on its node.")));
+                .flatMap(service -> service.matching("Local", "spec", "internalTrafficPolicy")
+                        .map(place -> FoundCause.of(
+                                        "local-traffic-only",
+                                        workload,
+                                        Optional.of(place),
+                                        "Service " + hop.service()
+                                                + " routes only within a node, and a caller's node had no Ready pod of "
+                                                + workload.title() + ".")
+                                .advising(ServiceRules.LOCAL_TRAFFIC_POLICY)));
     }
 }

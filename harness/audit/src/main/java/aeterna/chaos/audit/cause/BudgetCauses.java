@@ -1,6 +1,9 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.disruption.BudgetLimitRules;
+import aeterna.chaos.audit.kubernetes.disruption.BudgetSelectorRules;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
@@ -11,7 +14,6 @@ import java.util.stream.Stream;
 /** The causes that lie in PodDisruptionBudgets: a drain that they block, and one that they do not slow down. */
 record BudgetCauses(Facts facts, PodSet workload) {
     private static final String ONE = "maxUnavailable: 1";
-    private static final String ALLOW_ONE = "spec: {minAvailable: null, " + ONE + "}";
 
     private List<Yaml> selecting() {
         return workload.written()
@@ -32,10 +34,10 @@ record BudgetCauses(Facts facts, PodSet workload) {
     }
 
     /** Explains why the API server refused to evict the workload's pods throughout the window. */
-    Optional<FoundCause> blocking(Spans window) {
+    Optional<FoundCause> blocking(Spans window, String refusal) {
         var budgets = selecting();
         var fixes = new Fixes(facts);
-        if (budgets.size() > 1) {
+        if (budgets.size() > 1 && refusal.contains("more than one")) {
             var names = budgets.stream().map(KubeObjects::displayName).collect(Collectors.joining(" and "));
             return Optional.of(FoundCause.of(
                             "budgets-overlap",
@@ -43,14 +45,14 @@ record BudgetCauses(Facts facts, PodSet workload) {
                             Optional.of(budgets.get(1)),
                             "The PodDisruptionBudgets " + names + " select the same pods of " + workload.title()
                                     + ", so the API server refuses every eviction.")
-                    .advising("Let only one PodDisruptionBudget select these pods."));
+                    .advising(BudgetSelectorRules.BUDGETS_OVERLAP));
         }
         if (facts.reduced(workload).shareOf(window) > 0.5) {
             return new MissingPods(facts, workload, window)
                     .cause()
                     .map(found -> found.after("The drain waits for a replacement to be Ready."));
         }
-        return budgets.stream().findFirst().map(budget -> {
+        return budgets.stream().findFirst().filter(any -> budgets.size() == 1).map(budget -> {
             var pods = workload.before().size();
             var found = FoundCause.of(
                     "budget-blocks",
@@ -65,7 +67,7 @@ record BudgetCauses(Facts facts, PodSet workload) {
                 return found.fixedBy(facts.audit(workload, "budget-takes-jobs", "budget-blocks", "budget-rounds-up")
                         .map(Fixes::advice));
             }
-            return found.fixedBy(Optional.of(fixes.ofObject(budget, ONE, ALLOW_ONE))
+            return found.fixedBy(Optional.of(fixes.ofObject(budget, ONE, Remedies.ofSpec(Remedies.ONE_EVICTION)))
                     .filter(any -> !budget.is("1", "spec", "maxUnavailable")));
         });
     }
@@ -82,23 +84,25 @@ record BudgetCauses(Facts facts, PodSet workload) {
                                     Optional.of(limit(found)),
                                     together + ", which PodDisruptionBudget " + KubeObjects.displayName(found)
                                             + setting(found) + " allows.")
-                            .advising("Set " + ONE + " in the PodDisruptionBudget."));
+                            .advising(BudgetLimitRules.BUDGET_ALLOWS_ALL_EVICTIONS));
         }
         return workload.spec("selector").map(selector -> {
             var idle = facts.manifests.ofKind("PodDisruptionBudget").stream()
                     .filter(one -> facts.manifests.selected(one).isEmpty())
                     .toList();
+            // It may be meant for pods that the manifests do not show, such as an operator's.
             var meant = idle.stream()
-                    .filter(one ->
-                            idle.size() == 1 || KubeObjects.displayName(one).contains(workload.name()))
-                    .findFirst();
+                    .findFirst()
+                    .filter(any -> idle.size() == 1
+                            && facts.workloads.stream()
+                                    .allMatch(other -> other.written().isPresent()));
             if (meant.isPresent()) {
                 return FoundCause.of(
                                 "budget-selects-nothing",
                                 workload,
                                 meant.map(one -> one.atOrSelf("spec").key("selector")),
-                                together + ", because PodDisruptionBudget " + KubeObjects.displayName(meant.get())
-                                        + " selects none of them.")
+                                together + ", because no PodDisruptionBudget selects them. PodDisruptionBudget "
+                                        + KubeObjects.displayName(meant.get()) + " selects no pod at all.")
                         .advising("If it is meant for these pods, set its selector to " + Fixes.flow(selector) + ".");
             }
             return FoundCause.of(
@@ -106,7 +110,7 @@ record BudgetCauses(Facts facts, PodSet workload) {
                             workload,
                             workload.written().map(PodController::object),
                             together + ", because no PodDisruptionBudget selects them.")
-                    .advising("Add a PodDisruptionBudget for " + workload.name() + " with " + ONE + ".");
+                    .advising(BudgetSelectorRules.NO_BUDGET);
         });
     }
 }

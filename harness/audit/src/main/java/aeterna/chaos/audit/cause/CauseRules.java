@@ -6,7 +6,6 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.PromiseIds;
-import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Undo;
@@ -15,7 +14,6 @@ import aeterna.chaos.yaml.Yaml;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -23,8 +21,6 @@ import java.util.stream.Stream;
 
 /** Explains the most serious promise that a run has broken. A rule has a result only if the run confirms it. */
 public final class CauseRules implements Explainer {
-    private static final Set<Reason> LOST = Set.of(Reason.DATA_LOST, Reason.OLD_DATA_LOST);
-
     /** For {@link java.util.ServiceLoader}. */
     public CauseRules() {}
 
@@ -37,9 +33,7 @@ public final class CauseRules implements Explainer {
         var broken = history.all(Finding.class)
                 .filter(finding -> finding.verdict() == Verdict.BROKEN)
                 .toList();
-        var lost = broken.stream()
-                .filter(finding -> LOST.contains(finding.reason()))
-                .findFirst();
+        var lost = broken.stream().filter(Finding::lostData).findFirst();
         if (lost.isPresent()) {
             return explanation(facts, new LostData(facts).cause(lost.get()), new Story(facts, facts.end));
         }
@@ -110,7 +104,7 @@ public final class CauseRules implements Explainer {
                         return (named.get().stopped() < stuck.at()
                                         ? new SlowStop(facts, workload).cause(named.get())
                                         : refusals
-                                                ? new BudgetCauses(facts, workload).blocking(window)
+                                                ? new BudgetCauses(facts, workload).blocking(window, stuck.what())
                                                 : Optional.<FoundCause>empty())
                                 .stream();
                     }

@@ -1,6 +1,9 @@
 package aeterna.chaos.audit.cause;
 
+import aeterna.chaos.audit.kubernetes.controllers.RolloutRules;
+import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +19,7 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
         var missing = new MissingPods(facts, workload, window);
         var working = Spans.union(workload.pods().stream().map(facts::working));
         if (working.shareOf(window) > 0.5) {
-            return Optional.of(notSelected());
+            return notSelected();
         }
         var lost = workload.before();
         return FoundCause.first(
@@ -46,7 +49,7 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
                                 && workload.kind().equals("Deployment")
                         ? missing.notReplaced()
                         : Optional.empty(),
-                () -> Optional.of(new SinglePod(facts, workload).cause(window)));
+                () -> new SinglePod(facts, workload).cause(window));
     }
 
     /** A rollout that stopped at least that many pods before a new one was Ready. */
@@ -63,7 +66,7 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
         var pods = workload.written().get();
         var fixes = new Fixes(facts);
         if (UpdateStrategy.isRecreated(pods)) {
-            var setting = "strategy: {type: RollingUpdate}";
+            var setting = Remedies.ROLLING_UPDATE;
             return Optional.of(FoundCause.of(
                                     "recreate",
                                     workload,
@@ -76,7 +79,9 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
         var key = pods.kind().equals("Deployment") ? "strategy" : "updateStrategy";
         var most = workload.spec(key, "rollingUpdate", "maxUnavailable")
                 .or(() -> workload.spec(key, "rollingUpdate", "maxSurge"));
-        if (most.isEmpty() || (old.size() == 1 && workload.keepsState())) {
+        // Something else stopped the pods if the strategy does not allow that many.
+        var allowed = !pods.kind().equals("Deployment") || UpdateStrategy.mostAway(pods) >= stopped;
+        if (most.isEmpty() || !allowed || (old.size() == 1 && workload.keepsState())) {
             return Optional.empty();
         }
         var count = old.size() == 1
@@ -88,7 +93,7 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
                         most,
                         "The rolling update of " + workload.title() + " may stop " + count
                                 + " before a new one is Ready.")
-                .advising("Lower maxUnavailable, so that enough pods keep serving."));
+                .advising(RolloutRules.ROLLOUT_STOPS_ALL_PODS));
     }
 
     private Optional<FoundCause> lostTogether(List<PodLife> lost) {
@@ -106,30 +111,36 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
                 () -> new BudgetCauses(facts, workload).permitting(lost.size()));
     }
 
-    private FoundCause notSelected() {
+    private Optional<FoundCause> notSelected() {
         var service = hop.manifest(facts);
         var selector = service.map(found -> found.atOrSelf("spec").key("selector"));
         if (service.filter(Backends::isForOnePod).isPresent()) {
-            return FoundCause.of(
+            return Optional.of(FoundCause.of(
                             "service-selects-one-pod",
                             workload,
                             selector,
                             "Service " + hop.service() + " selects one fixed pod of " + workload.title()
                                     + ", so the others could not take over.")
-                    .advising("Select all pods that can serve, or a role label that follows a failover.");
+                    .advising(SinglePodRules.FOLLOW_A_FAILOVER));
         }
         if (hop.endpointsAt(facts.fault).size() < workload.before().size()) {
-            return FoundCause.of(
+            return Optional.of(FoundCause.of(
                     "no-leader",
                     workload,
                     workload.title() + " had Ready pods, but none of them had the role that Service " + hop.service()
-                            + " selects.");
+                            + " selects."));
         }
-        return FoundCause.of(
-                        "service-misses-pods",
-                        workload,
-                        selector,
-                        "Service " + hop.service() + " does not select the new pods of " + workload.title() + ".")
-                .advising("Select only labels that every version of the pods has.");
+        // A pod that is selected late only waited for a label, or for the endpoints to follow.
+        return Optional.of(FoundCause.of(
+                                "service-misses-pods",
+                                workload,
+                                selector,
+                                "Service " + hop.service() + " does not select the new pods of " + workload.title()
+                                        + ".")
+                        .advising("Select only labels that every version of the pods has."))
+                .filter(any -> workload.rolledOut()
+                        && workload.successors().stream()
+                                .filter(pod -> pod.ready().touches(window.start(), window.end() - Facts.BLUR))
+                                .allMatch(pod -> hop.routedTo(pod).isEmpty()));
     }
 }

@@ -220,6 +220,18 @@ final class Facts {
                 .filter(line -> line.last() >= pod.created() && line.first() <= pod.deleted());
     }
 
+    /** When a pod's network was inspected, in order. */
+    Stream<Diagnostic.PortsSeen> ports(PodLife pod) {
+        return history.all(Diagnostic.PortsSeen.class).filter(seen -> seen.uid().equals(pod.uid()));
+    }
+
+    /** The containers of a workload's pods that ran after the experiment. */
+    Stream<Diagnostic.ContainerSeen> containers(PodSet workload) {
+        return history.all(Diagnostic.ContainerSeen.class)
+                .filter(seen ->
+                        workload.pods().stream().anyMatch(pod -> pod.uid().equals(seen.uid())));
+    }
+
     /** The audit's first finding of one of these rules for a workload. */
     Optional<PlacedIssue> audit(PodSet workload, String... rules) {
         return workload.written()

@@ -98,6 +98,16 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
         return served >= 3 && served >= 0.7 * sent.size();
     }
 
+    /** Whether some requests of this kind succeeded in that time. A client that reuses its connection may be bound to one pod. */
+    boolean wasPartlyServedIn(Facts facts, Spans spans) {
+        return facts.history.externalClients().stream()
+                        .filter(other -> other.origin().equals(client.origin()) && other.kind() == client.kind())
+                        .flatMap(other -> facts.history.ops(other).stream().filter(op -> !isBad(other, op)))
+                        .filter(op -> spans.contains(op.scheduled()))
+                        .count()
+                >= 3;
+    }
+
     /** Whether nothing listened for most requests. */
     boolean wasRefused() {
         return share(op -> REFUSED.matcher(op.error()).find()) >= MOST;

@@ -1,11 +1,14 @@
 package aeterna.chaos.audit.cause;
 
+import aeterna.chaos.audit.Rule;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a rule.
@@ -40,9 +43,14 @@ record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<P
         return fixedBy(new Explanation.Fix(text, List.of()));
     }
 
-    /** The advice, unless there is a fix already. */
-    FoundCause orAdvising(String text) {
-        return fix.isPresent() ? this : advising(text);
+    /** What the audit advises for the same settings. */
+    FoundCause advising(Rule... rules) {
+        return advising(Stream.of(rules).map(rule -> rule.about().fix()).collect(Collectors.joining(" ")));
+    }
+
+    /** The audit's advice, unless there is a fix already. */
+    FoundCause orAdvising(Rule rule) {
+        return fix.isPresent() ? this : advising(rule);
     }
 
     /** With a sentence before the cause's text. */

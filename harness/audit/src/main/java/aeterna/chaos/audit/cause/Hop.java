@@ -23,8 +23,7 @@ import java.util.stream.Stream;
  * @param caller empty for the first Service in the namespace
  */
 record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Optional<PodSet> caller) {
-    /** The prefix of the copy of a Service through which a client enters a testbed. */
-    private static final String ENTRY = "chaos-way-in-";
+    private static final String ENTRY = Entry.RouteSeen.CLIENT_SERVICE;
 
     /** The client's Service, and then those of the dependencies, nearest first. */
     static List<Hop> of(Facts facts, Client client) {
@@ -219,6 +218,28 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
         return workload.written()
                 .flatMap(pods -> Backends.containers(manifest(facts).stream().toList(), pods).stream()
                         .findFirst());
+    }
+
+    /** Whether the fault hit one of its pods, or one was replaced. */
+    boolean wasDisturbed(Facts facts) {
+        return pods().anyMatch(pod -> facts.isHit(pod) || pod.isNew());
+    }
+
+    /** The number of the container port that gets the requests; empty if the Service has several. */
+    Optional<Integer> portNumber(Facts facts, PodSet workload) {
+        var targets = manifest(facts).stream()
+                .flatMap(Backends::clientPorts)
+                .map(Backends::target)
+                .toList();
+        return targets.stream()
+                .filter(any -> targets.size() == 1)
+                .flatMap(target -> target.matches("\\d{1,5}")
+                        ? Stream.of(Integer.valueOf(target))
+                        : workload.written().stream()
+                                .flatMap(pods -> Backends.ports(pods).stream())
+                                .filter(port -> port.is(target, "name"))
+                                .flatMap(port -> port.numberAt("containerPort").stream()))
+                .findFirst();
     }
 
     /** The container port that gets the requests, as YAML. */

@@ -1,7 +1,11 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.admission.ImageRules;
+import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
+import aeterna.chaos.audit.kubernetes.scheduling.SpreadRules;
 import aeterna.chaos.audit.kubernetes.scheduling.TolerationRules;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
@@ -74,7 +78,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                 workload,
                                 workload.written().map(PodController::object),
                                 "Pod " + workload.name() + " has no controller, so nothing replaced it.")
-                        .advising("Run the pod in a Deployment or StatefulSet."));
+                        .advising(SinglePodRules.BARE_POD));
     }
 
     private FoundCause cannotStart(PodLife pod) {
@@ -97,7 +101,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                         text)
                 .advising(
                         policy.isPresent()
-                                ? "With an immutable tag, imagePullPolicy: IfNotPresent lets a node use its own copy."
+                                ? ImageRules.PULL_POLICY_ALWAYS.about().fix()
                                 : "Check the image's name and the access to its registry.");
     }
 
@@ -108,8 +112,10 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
         var refused = workload.successors().stream()
                 .anyMatch(pod -> facts.events(pod, "FailedAttachVolume")
                                 .anyMatch(event -> event.message().contains("Multi-Attach"))
-                        || facts.log(pod)
-                                .anyMatch(line -> LOCKED.matcher(line.text()).find()));
+                        || (new DataLocation(facts, workload).locksClaim()
+                                && facts.log(pod)
+                                        .anyMatch(line ->
+                                                LOCKED.matcher(line.text()).find())));
         if (!workload.rolledOut() || !fills(blocked) || !refused) {
             return Optional.empty();
         }
@@ -121,8 +127,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                 Optional.of(found.place()),
                                 "The rolling update of " + workload.title()
                                         + " starts the new pod while the old one still uses their ReadWriteOnce volume.")
-                        .fixedBy(new Fixes(facts)
-                                .ofSpec(workload, setting, "strategy: {type: Recreate, rollingUpdate: null}")));
+                        .fixedBy(new Fixes(facts).ofSpec(workload, setting, Remedies.RECREATE)));
     }
 
     private Optional<FoundCause> notMounted(PodLife pod) {
@@ -150,7 +155,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                 workload,
                                 Optional.of(node),
                                 workload.title() + " can run only on the node that failed.")
-                        .advising("Remove nodeName, unless the pods need something that only this node has."));
+                        .advising(SpreadRules.PINNED_TO_ONE_DOMAIN));
     }
 
     /** Pods that took long to stop while nothing could take their place. */
@@ -232,7 +237,10 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                         "The pods of " + workload.title() + " tolerate an unreachable node "
                                 + time.map(limit -> "for " + limit + ", and are replaced only then.")
                                         .orElse("without a time limit, so they are never replaced."))
-                .advising("Tolerate node.kubernetes.io/unreachable and not-ready with a shorter tolerationSeconds."));
+                .advising(
+                        time.isPresent()
+                                ? TolerationRules.LONG_NODE_FAILURE_TOLERATION
+                                : TolerationRules.UNLIMITED_NODE_FAILURE_TOLERATION));
     }
 
     private Optional<FoundCause> paused() {

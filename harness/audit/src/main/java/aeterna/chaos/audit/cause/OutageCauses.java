@@ -3,6 +3,8 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.audit.PlacedIssue;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
+import aeterna.chaos.audit.stores.replication.RecoveryRules;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import java.util.ArrayList;
@@ -43,11 +45,12 @@ final class OutageCauses {
                         .findFirst(),
                 () -> stores.reported(failure.span(), failure.client().name()),
                 () -> each((hop, workload) -> new HungConnections(facts, failure, hop, workload).cause()),
+                () -> each((hop, workload) -> new Leases(facts, workload).cause(failure)),
                 this::needlesslyUnready,
                 () -> each(this::restarts),
                 () -> each((hop, workload) -> stores.lostQuorum(failure, workload)),
                 this::emptyService,
-                () -> each((hop, workload) -> new BadEndpoints(facts, failure, hop, workload).cause()),
+                () -> each((hop, workload) -> new BadEndpoints(facts, failure, path, hop, workload).cause()),
                 () -> each((hop, workload) -> stores.everyReplicaNeeded(failure, workload)),
                 () -> each((hop, workload) -> stores.noLeader(failure, workload)),
                 this::undetectedNode,
@@ -181,7 +184,7 @@ final class OutageCauses {
                                     facts.audit(caller, "bound-to-one-pod").map(PlacedIssue::place),
                                     "It connects only to the pod " + name + ", so the other pods of " + workload.title()
                                             + " could not take over.")
-                            .advising("Connect to a Service that follows a failover, or give the client all members."))
+                            .advising(RecoveryRules.CLIENT_USES_POD_ADDRESS))
                     .filter(any -> isNeeded(Spans.of(facts.fault, facts.end).without(up)));
         });
     }
@@ -230,32 +233,51 @@ final class OutageCauses {
                 || recovered.and(failure.span()).length() < 2 * Facts.BLUR) {
             return Optional.empty();
         }
-        var disturbed = path.stream()
-                .filter(hop -> hop.pods().anyMatch(pod -> facts.isHit(pod) || pod.isNew()))
-                .findFirst();
-        // The deepest workload that kept logging something new while the requests failed.
-        var complaining = path.stream()
-                .flatMap(hop -> hop.behind().stream())
-                .filter(workload -> facts.log(workload).stream()
-                        .anyMatch(line -> line.count() > 2
-                                && Spans.of(line.first(), line.last()).shareOf(failure.span()) >= 0.5))
-                .findFirst();
-        // Without a sign in the caller's log, the dependency may just as well be the one that is broken.
-        return disturbed
-                .filter(hop -> complaining.isPresent() && hop.caller().equals(complaining))
-                .map(hop -> {
-                    var caller = complaining.orElseThrow();
-                    var audit = facts.audit(caller, "proxy-caches-addresses")
-                            .filter(any -> hop.manifest(facts)
-                                    .filter(Backends::isHeadless)
-                                    .isPresent());
-                    return FoundCause.of(
-                                    "application-not-recovered",
-                                    hop.behind(),
-                                    audit.map(PlacedIssue::place),
-                                    caller.title() + " kept failing after Service " + hop.service()
-                                            + " had Ready endpoints again.")
-                            .fixedBy(audit.map(Fixes::advice));
-                });
+        return path.stream()
+                .filter(hop -> hop.wasDisturbed(facts))
+                .findFirst()
+                // A policy that drops the packets to a changed pod leaves no trace of a connection either.
+                .filter(hop -> facts.manifests.ofKind("NetworkPolicy").isEmpty()
+                        || hop.behind().stream().noneMatch(PodSet::rolledOut))
+                .flatMap(hop -> hop.caller()
+                        .filter(caller -> staysAway(caller, hop, recovered))
+                        .map(caller -> notRecovered(caller, hop)));
+    }
+
+    /** Whether a pod of the caller had not even connected to the endpoints, which all listened. Otherwise they may be the ones that fail. */
+    private boolean staysAway(PodSet caller, Hop hop, Spans recovered) {
+        var failing = recovered.and(failure.span()).since(recovered.start() + Facts.BLUR);
+        var unfinished = failure.open() || failure.to() > facts.end - Facts.BLUR;
+        return hop
+                .pods()
+                .flatMap(pod -> facts.ports(pod)
+                        .filter(look -> look.at() > facts.end ? unfinished : failing.contains(look.at()))
+                        .filter(look -> hop.routedTo(pod).contains(look.at())))
+                .collect(Collectors.groupingBy(Diagnostic.PortsSeen::at))
+                .entrySet()
+                .stream()
+                .filter(looks -> looks.getValue().stream().allMatch(look -> listens(hop, look)))
+                .anyMatch(looks -> caller.pods().stream()
+                        .filter(pod -> facts.working(pod).contains(looks.getKey()))
+                        .anyMatch(pod -> looks.getValue().stream()
+                                .noneMatch(look -> look.callers().contains(pod.uid()))));
+    }
+
+    private boolean listens(Hop hop, Diagnostic.PortsSeen look) {
+        return hop.portNumber(facts, hop.behind().get(0))
+                .map(look.listening()::contains)
+                .orElse(!look.listening().isEmpty());
+    }
+
+    private FoundCause notRecovered(PodSet caller, Hop hop) {
+        var audit = facts.audit(caller, "proxy-caches-addresses")
+                .filter(any -> hop.manifest(facts).filter(Backends::isHeadless).isPresent());
+        return FoundCause.of(
+                        "application-not-recovered",
+                        hop.behind(),
+                        audit.map(PlacedIssue::place),
+                        caller.title() + " kept failing after Service " + hop.service()
+                                + " had Ready endpoints again, and had not connected to them.")
+                .fixedBy(audit.map(Fixes::advice));
     }
 }

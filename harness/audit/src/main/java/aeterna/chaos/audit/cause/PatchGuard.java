@@ -1,6 +1,9 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.controllers.SecondReplica;
+import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
+import aeterna.chaos.audit.kubernetes.network.ServiceRules;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Op;
@@ -39,8 +42,7 @@ record PatchGuard(Facts facts) {
         var overwrites = !operation.path("op").asString().equals("add");
         var surges = path.equals("/spec/strategy/type") && value.asString("").equals("RollingUpdate");
         if ((surges || MORE_PODS.matcher(path).matches()) && mayHoldData(workload)) {
-            return Optional.of(
-                    "Shorten its restart, or use the application's own replication. A second pod alone would not share its data.");
+            return Optional.of(SecondReplica.FOR_STORES);
         }
         if (overwrites && STORAGE.matcher(path).matches()) {
             return Optional.of("Check where the application keeps its data before you change its volumes.");
@@ -49,8 +51,7 @@ record PatchGuard(Facts facts) {
         var crowds =
                 path.contains("/lifecycle") && (overwrites || mayHoldData(workload) || workload.gracePeriod() < 15);
         if (crowds || (path.endsWith("/terminationGracePeriodSeconds") && value.asInt(0) < workload.gracePeriod())) {
-            return Optional.of(
-                    "Add a short preStop delay, and raise terminationGracePeriodSeconds by as much, so that the shutdown keeps its time.");
+            return Optional.of(TerminationRules.MISSING_PRE_STOP_DELAY.about().fix());
         }
         if (overwrites
                 && PLACEMENT.matcher(path).matches()
@@ -62,7 +63,8 @@ record PatchGuard(Facts facts) {
                 .named(patch.kind(), patch.name(), patch.namespace())
                 .filter(Backends::isHeadless)
                 .isPresent()) {
-            return Optional.of("The pods may find each other through this Service. Give the clients another one.");
+            return Optional.of(
+                    ServiceRules.PUBLISHES_NOT_READY_ADDRESSES.about().fix());
         }
         if (path.equals("/spec/maxUnavailable") && needsEveryPod(workload)) {
             return Optional.of(

@@ -1,10 +1,12 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Diagnostic;
+import aeterna.chaos.model.Finding;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,10 +19,15 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
     /** A shorter time is usual while a container starts. */
     private static final double THROTTLED_SHARE = 0.25;
 
+    /** What a store does at its start can be why its data is gone. */
+    private static final Pattern ABOUT_DATA = Pattern.compile(
+            "(?i)drop|delet|remov|truncat|discard|wip(e|ing)|creat|empty|schema|migrat|initdb|seed|restor|recover|replay|snapshot");
+
     private record Logged(PodLife pod, Diagnostic.LogLine line) {}
 
     /** The most telling new lines. The pods of a workload usually repeat each other. */
     List<String> logLines() {
+        var lostData = facts.history.all(Finding.class).anyMatch(Finding::lostData);
         var order = Comparator.comparing(Logged::line, Diagnostic.LogLine.MOST_TELLING_FIRST);
         return workloads.stream()
                 .flatMap(workload -> {
@@ -29,6 +36,11 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                             .flatMap(pod -> facts.log(pod).map(line -> new Logged(pod, line)))
                             .filter(one -> period.touches(
                                     one.line().first() - Facts.BLUR, one.line().last() + Facts.BLUR))
+                            .filter(one -> !isRoutine(one)
+                                    || (lostData
+                                            && ABOUT_DATA
+                                                    .matcher(one.line().text())
+                                                    .find()))
                             .sorted(order)
                             .filter(one -> shapes.add(
                                     Diagnostic.LogLine.shape(one.line().text())))
@@ -40,6 +52,27 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                         + (one.line().count() > 1 ? ", " + one.line().count() + " times" : "") + ": "
                         + one.line().text())
                 .toList();
+    }
+
+    /** A harmless line of a start. The last one before a long silence shows what the pod waited for. */
+    private boolean isRoutine(Logged one) {
+        var at = one.line().first();
+        var pod = one.pod();
+        var began = Stream.concat(Stream.of(pod.created()).filter(any -> pod.isNew()), pod.restarts().stream())
+                .filter(start -> start - Facts.BLUR <= at)
+                .reduce((earlier, later) -> later);
+        if (began.isEmpty()
+                || one.line().count() > 1
+                || Diagnostic.LogLine.alarms(one.line().text())) {
+            return false;
+        }
+        var ready = pod.ready().since(began.get()).start();
+        var next = facts.log(pod)
+                .mapToLong(Diagnostic.LogLine::first)
+                .filter(other -> other > at)
+                .reduce(ready > at ? ready : Spans.NEVER, Math::min);
+        var silent = next - at > 2 * Facts.BLUR && (ready > at + 2 * Facts.BLUR || next < period.end() + Facts.BLUR);
+        return at < ready + Facts.BLUR && !silent;
     }
 
     /** The limits that the pods ran into, for one pod of each workload. */
@@ -62,9 +95,8 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
         var nanos = facts.history
                 .all(Diagnostic.CpuThrottled.class)
                 .filter(one -> period.touches(one.at() - Spans.SECOND, one.at()))
-                .mapToLong(one -> one.pods()
-                        .getOrDefault(pod.seen().get(0).uid(), Duration.ZERO)
-                        .toNanos())
+                .mapToLong(
+                        one -> one.pods().getOrDefault(pod.uid(), Duration.ZERO).toNanos())
                 .sum();
         return Stream.of(name(pod) + ": its CPU limit held it back for " + Spans.seconds(nanos))
                 .filter(any -> nanos > Math.max(Spans.SECOND, THROTTLED_SHARE * period.length()));

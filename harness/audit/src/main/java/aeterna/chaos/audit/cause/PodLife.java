@@ -34,6 +34,10 @@ record PodLife(List<Entry.PodSeen> seen, List<Diagnostic.PodStateSeen> states, l
         return id().substring(id().indexOf('/') + 1);
     }
 
+    String uid() {
+        return seen.get(0).uid();
+    }
+
     String owner() {
         return seen.get(0).owner();
     }

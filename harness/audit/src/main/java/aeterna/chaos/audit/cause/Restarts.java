@@ -1,7 +1,9 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.lifecycle.LivenessRules;
 import aeterna.chaos.audit.kubernetes.pods.ByteSize;
+import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 record Restarts(Facts facts, PodSet workload) {
     private static final Pattern PROBE_KILL = Pattern.compile("Container (\\S+) failed (liveness|startup) probe");
     private static final Pattern NOT_LISTENING = Pattern.compile("(?i)connection refused");
+
+    private static final Pattern REJECTED = Pattern.compile("statuscode: 40[0-5]");
 
     /** The kubelet reports the restart after the container's preStop hook and its shutdown. */
     private static final long SHUTDOWN = 5 * Spans.SECOND;
@@ -134,6 +138,23 @@ record Restarts(Facts facts, PodSet workload) {
                 .map(Diagnostic.EventSeen::message)
                 .filter(message -> message.toLowerCase(Locale.ROOT).startsWith(kind))
                 .toList();
+        var otherPort = container
+                .flatMap(found -> ContainerProbe.of(found, probe))
+                .filter(found -> asksAnotherPort(pod, found))
+                .isPresent();
+        var rejected = failures.stream()
+                .filter(message -> REJECTED.matcher(message).find()
+                        || (otherPort && NOT_LISTENING.matcher(message).find()))
+                .findFirst();
+        if (rejected.isPresent()) {
+            // The process may have started long ago, and the probe asks it for something that it does not offer.
+            return FoundCause.of(
+                    kind.equals("startup") ? "never-ready" : "liveness-restart",
+                    workload,
+                    place,
+                    "The " + kind + " probe of " + workload.title() + " kills container " + name + ": "
+                            + FoundCause.quoted(rejected.get()));
+        }
         if (kind.equals("startup") || wasStarting(pod, container, failures)) {
             return FoundCause.of(
                             "killed-while-starting",
@@ -141,7 +162,7 @@ record Restarts(Facts facts, PodSet workload) {
                             place,
                             "The " + kind + " probe of " + workload.title() + " kills container " + name
                                     + " before it has finished starting.")
-                    .advising("Use a startupProbe whose periodSeconds × failureThreshold covers the slowest start.");
+                    .advising(LivenessRules.SHORT_STARTUP_ALLOWANCE);
         }
         var check = container
                 .map(found -> " (" + ProbeFixes.words(found, probe) + ")")
@@ -152,12 +173,32 @@ record Restarts(Facts facts, PodSet workload) {
                 place,
                 "The liveness probe of " + workload.title() + check
                         + " failed after the fault, so Kubernetes restarted its containers.");
-        if (failures.stream().noneMatch(message -> message.contains("statuscode"))) {
-            // Only a process that still answered was certainly restarted in vain.
+        if (failures.stream().noneMatch(message -> message.contains("statuscode")) || !othersWereDown(pod)) {
+            // Only a process that still answered, and reported the failure of another, was restarted in vain.
             return found;
         }
         return found.fixedBy(container.flatMap(written -> ProbeFixes.connecting(written, probe)
                 .map(handler -> ProbeFixes.set(facts, workload, written, probe, handler))));
+    }
+
+    /** Whether the container has ports, by inspection or else by its manifest, and the probe's is not among them. */
+    private boolean asksAnotherPort(PodLife pod, ContainerProbe probe) {
+        var seen = facts.ports(pod).flatMap(look -> look.listening().stream()).toList();
+        var ports = seen.isEmpty()
+                ? probe.container().listAt("ports").stream()
+                        .flatMap(port -> port.numberAt("containerPort").stream())
+                        .toList()
+                : seen;
+        return !ports.isEmpty()
+                && probe.portNumber().filter(port -> !ports.contains(port)).isPresent();
+    }
+
+    private boolean othersWereDown(PodLife pod) {
+        var down = Spans.union(facts.workloads.stream()
+                        .filter(other -> !other.equals(workload))
+                        .map(facts::reduced))
+                .or(facts.held);
+        return facts.events(pod, "Unhealthy").anyMatch(event -> down.touches(event.at() - Facts.BLUR, event.at()));
     }
 
     /** Whether the first run that the probe ended had never served. Without a readiness probe, a pod is Ready from its start. */

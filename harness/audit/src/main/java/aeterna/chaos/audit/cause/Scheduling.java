@@ -2,9 +2,14 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PlacedIssue;
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.controllers.RolloutRules;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.PodClaims;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
+import aeterna.chaos.audit.kubernetes.scheduling.PendingPodRules;
+import aeterna.chaos.audit.kubernetes.scheduling.SpreadRules;
+import aeterna.chaos.audit.kubernetes.scheduling.VolumeRules;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Node;
@@ -23,15 +28,12 @@ import java.util.stream.Stream;
 
 /** The causes of pods that no node takes, and of pods that all share one failure domain. */
 record Scheduling(Facts facts, PodSet workload) {
-    private static final String SURGE = "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}";
-
-    private static final String WIDEN = "Add nodes that match the node selection in other zones, or widen it.";
-
     /** The scheduler's filters, last first. A node that a later filter refused has passed the earlier ones. */
     private enum Filter {
-        ANTI_AFFINITY("anti-affinity rules"),
+        ANTI_AFFINITY("match pod anti-affinity rules"),
+        KEPT_OUT("existing pods anti-affinity rules"),
         AFFINITY("pod affinity rules"),
-        SPREAD("topology spread constraints"),
+        SPREAD("topology spread constraints(?! \\(missing)"),
         VOLUME_NODE(PodState.VOLUME_ELSEWHERE),
         VOLUME_IN_USE("ReadWriteOncePod"),
         RESOURCES("Insufficient|Too many pods"),
@@ -60,30 +62,40 @@ record Scheduling(Facts facts, PodSet workload) {
         var refused = "No node takes a new pod of " + workload.title() + ", because ";
         var found =
                 switch (filter) {
-                    case ANTI_AFFINITY -> antiAffinity(refused, message);
+                    case ANTI_AFFINITY ->
+                        FoundCause.of(
+                                        "unschedulable-anti-affinity",
+                                        workload,
+                                        affinity("podAntiAffinity"),
+                                        refused + "of its required pod anti-affinity.")
+                                .advising(PendingPodRules.UNSCHEDULABLE_REPLICAS);
+                    case KEPT_OUT ->
+                        FoundCause.of(
+                                "kept-out",
+                                workload,
+                                facts.audit("kept-out").findFirst().map(PlacedIssue::place),
+                                refused + "of the required anti-affinity of other pods: " + FoundCause.quoted(message));
                     case AFFINITY ->
                         FoundCause.of(
                                         "unschedulable-affinity",
                                         workload,
                                         affinity("podAffinity"),
                                         refused + "of its required pod affinity.")
-                                .advising("Make the affinity a preference, if the pods also work apart.");
+                                .advising(SpreadRules.AFFINITY_TO_ONE_DOMAIN);
                     case SPREAD ->
                         FoundCause.of(
                                         "unschedulable-spread",
                                         workload,
                                         workload.podField("topologySpreadConstraints"),
                                         refused + "of its topology spread constraint.")
-                                .advising(
-                                        "Set nodeTaintsPolicy: Honor, so that failed nodes do not count, or use ScheduleAnyway.");
+                                .advising(PendingPodRules.UNSCHEDULABLE_DURING_ZONE_OUTAGE);
                     case VOLUME_NODE ->
                         FoundCause.of(
                                         "volume-on-lost-node",
                                         workload,
                                         claims(),
                                         refused + "its volume is on a node that is not available.")
-                                .advising("Let the application replicate its data. A cloud disk moves only"
-                                        + " within its zone, and takes minutes to leave a failed node.");
+                                .advising(VolumeRules.SINGLE_POD_WITH_RWO_VOLUME);
                     case VOLUME_IN_USE ->
                         FoundCause.of(
                                 "volume-in-use",
@@ -103,14 +115,14 @@ record Scheduling(Facts facts, PodSet workload) {
                                         workload,
                                         hostPort(),
                                         refused + "its host port is taken on every available node.")
-                                .advising("Remove hostPort and hostNetwork, and reach the pods through a Service.");
+                                .advising(PendingPodRules.HOST_PORT_CONFLICT);
                     case NODE_SELECTION ->
                         FoundCause.of(
                                         "pinned",
                                         workload,
                                         pin(),
                                         refused + "no available node matches its node selector or node affinity.")
-                                .advising(WIDEN);
+                                .advising(SpreadRules.PINNED_TO_ONE_DOMAIN);
                     case OTHER ->
                         FoundCause.of(
                                 "unschedulable",
@@ -122,7 +134,6 @@ record Scheduling(Facts facts, PodSet workload) {
         return ownPodsBlock.contains(filter)
                         && waitsForSurge()
                         && found.cause().place().isPresent()
-                        && !found.cause().id().equals("kept-out")
                 ? withoutSurge(found, filter)
                 : found;
     }
@@ -142,27 +153,8 @@ record Scheduling(Facts facts, PodSet workload) {
             return waiting;
         }
         return filter == Filter.ANTI_AFFINITY
-                ? waiting.fixedBy(new Fixes(facts).ofSpec(workload, SURGE, SURGE))
-                : waiting.advising("Set " + SURGE + ".");
-    }
-
-    private FoundCause antiAffinity(String refused, String message) {
-        if (workload.written().isPresent()
-                && workload.podSpec("affinity", "podAntiAffinity", PodController.REQUIRED)
-                        .isEmpty()) {
-            var other = facts.audit("kept-out").findFirst();
-            return FoundCause.of(
-                    "kept-out",
-                    workload,
-                    other.map(PlacedIssue::place),
-                    refused + "of the required anti-affinity of other pods: " + FoundCause.quoted(message));
-        }
-        return FoundCause.of(
-                        "unschedulable-anti-affinity",
-                        workload,
-                        affinity("podAntiAffinity"),
-                        refused + "of its required pod anti-affinity.")
-                .advising("Keep a spare node, or make the anti-affinity a preference if two pods may fail together.");
+                ? waiting.fixedBy(new Fixes(facts).ofSpec(workload, Remedies.NO_SURGE, Remedies.NO_SURGE))
+                : waiting.advising(RolloutRules.UNSCHEDULABLE_SURGE_POD);
     }
 
     /** Explains why these pods, which are all of the workload, were on nodes that failed together. */
@@ -188,21 +180,19 @@ record Scheduling(Facts facts, PodSet workload) {
                             shared.map(claim -> claim.atOrSelf("spec", "accessModes")),
                             all + ", because they share the ReadWriteOnce claim "
                                     + KubeObjects.displayName(shared.get()) + ".")
-                    .advising("Use ReadWriteMany storage. Give each pod its own volume"
-                            + " only if the application replicates its data."));
+                    .advising(VolumeRules.SHARED_RWO_VOLUME));
         }
         if (isConfined()) {
             return Optional.of(FoundCause.of(id, workload, pin(), all + ", because of their node selection.")
-                    .advising(WIDEN));
+                    .advising(SpreadRules.PINNED_TO_ONE_DOMAIN));
         }
-        var spread = "the pods over nodes and zones with topologySpreadConstraints.";
         if (workload.podSpec("affinity", "podAffinity").isPresent()) {
             return Optional.of(
                     FoundCause.of(id, workload, affinity("podAffinity"), all + ", because of their pod affinity.")
                             .fixedBy(new Fixes(facts)
                                     .ofPod(
                                             workload,
-                                            "Remove the podAffinity, and spread " + spread,
+                                            "Remove the podAffinity, and spread the pods over nodes and zones with topologySpreadConstraints.",
                                             "affinity: {podAffinity: null}, " + spread())));
         }
         var missed = facts.audit(workload, "spread-misses-itself").map(PlacedIssue::place);
@@ -211,7 +201,10 @@ record Scheduling(Facts facts, PodSet workload) {
                         workload,
                         missed.or(() -> workload.podField("topologySpreadConstraints")),
                         all + (missed.isPresent() ? ", because their spread constraint selects other pods." : "."))
-                .advising("Spread " + spread));
+                .advising(
+                        missed.isPresent()
+                                ? SpreadRules.SPREAD_SELECTOR_MISMATCH
+                                : oneNode ? SpreadRules.MAY_SHARE_NODE : SpreadRules.MAY_SHARE_ZONE));
     }
 
     /** The only pod could not have been replaced, because it may run only where the fault was. */
@@ -221,7 +214,7 @@ record Scheduling(Facts facts, PodSet workload) {
                                 workload,
                                 pin(),
                                 workload.title() + " has one pod, which can run only where the fault was.")
-                        .advising(WIDEN))
+                        .advising(SpreadRules.PINNED_TO_ONE_DOMAIN))
                 .filter(any -> facts.lostItsNode(workload.before().get(0)) && isConfined());
     }
 

@@ -1,6 +1,9 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.controllers.SecondReplica;
+import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
@@ -14,11 +17,18 @@ record SinglePod(Facts facts, PodSet workload) {
                         .findFirst());
     }
 
-    FoundCause cause(Spans window) {
+    /** @param window the time in which nothing served. The result is empty if a second pod might not have served in it either */
+    Optional<FoundCause> cause(Spans window) {
+        if (new Leases(facts, workload).mayHaveWaited(window)) {
+            return Optional.empty();
+        }
         var pod = workload.before().get(0);
-        var back = Spans.union(workload.pods().stream().map(facts::working))
-                .since(window.start() + Spans.SECOND)
-                .start();
+        // Without a readiness probe, a pod counts as working before it serves.
+        var back = Math.max(
+                window.end(),
+                Spans.union(workload.pods().stream().map(facts::working))
+                        .since(window.start() + Spans.SECOND)
+                        .start());
         var waited = facts.lostItsNode(pod)
                 ? ", which was on the node that failed."
                         + (workload.kind().equals("Deployment")
@@ -33,15 +43,19 @@ record SinglePod(Facts facts, PodSet workload) {
                 .or(() -> workload.spec("replicas"))
                 .or(() -> workload.written().map(PodController::object));
         var found = FoundCause.of("single-replica", workload, place, workload.title() + " has only one pod" + waited);
-        if (workload.written().isEmpty()) {
-            return found;
+        return Optional.of(workload.written().map(pods -> fixed(found)).orElse(found));
+    }
+
+    private FoundCause fixed(FoundCause found) {
+        if (!workload.kind().equals("Deployment")) {
+            return found.advising(SecondReplica.FOR_STORES);
         }
-        var fixes = new Fixes(facts);
-        if (autoscaler().isPresent() || !workload.kind().equals("Deployment")) {
-            return found.advising(
-                    "Run two pods, if the application can share or replicate its data. Otherwise, shorten its restart.");
+        if (autoscaler().isPresent()) {
+            return workload.keepsState()
+                    ? found.advising(SecondReplica.FOR_STORES)
+                    : found.advising(SinglePodRules.SCALES_TO_ONE);
         }
         // By default, the scheduler prefers another node for a second pod.
-        return found.fixedBy(fixes.ofSpec(workload, "replicas: 2", "replicas: 2"));
+        return found.fixedBy(new Fixes(facts).ofSpec(workload, Remedies.TWO_REPLICAS, Remedies.TWO_REPLICAS));
     }
 }

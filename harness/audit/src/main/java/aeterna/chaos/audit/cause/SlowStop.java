@@ -2,6 +2,7 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
+import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
@@ -36,15 +37,28 @@ record SlowStop(Facts facts, PodSet workload) {
                 return Optional.of(found(place, slow + ", which includes its preStop hook."));
             }
         }
-        var killed = took >= grace - Facts.BLUR && pod.wasKilledAt(facts.end);
-        return Optional.of(
-                killed
-                        ? found(
-                                        workload.podField("terminationGracePeriodSeconds"),
-                                        slow + ": it did not exit on SIGTERM within its grace period of "
-                                                + workload.gracePeriod() + " s.")
-                                .advising("Make the process shut down promptly on SIGTERM.")
-                        : found(Optional.empty(), slow + "."));
+        if (took < grace - Facts.BLUR || !pod.wasKilledAt(facts.end)) {
+            return Optional.of(found(Optional.empty(), slow + "."));
+        }
+        // A process that handles its signal may need all that time, for example to save its data.
+        var killed = slow + ", and was killed at the end of its grace period.";
+        return Optional.of(ignoredSignal(pod.exitAt(facts.end).map(PodState.Exit::container))
+                .map(found -> found.after(killed))
+                .orElseGet(() -> found(workload.podField("terminationGracePeriodSeconds"), killed)));
+    }
+
+    /** Present if the kernel drops the stop signal of that container. */
+    Optional<FoundCause> ignoredSignal(Optional<String> container) {
+        return facts.containers(workload)
+                .filter(seen -> seen.ignoresStop() && container.equals(Optional.of(seen.container())))
+                .findFirst()
+                .map(seen -> FoundCause.of(
+                                "stop-signal-ignored",
+                                workload,
+                                workload.container(seen.container()).map(written -> written.key("command")),
+                                "Process 1 of container " + seen.container() + " is " + seen.program()
+                                        + ", which has no handler for the stop signal.")
+                        .advising("Let process 1 handle SIGTERM. If it is a shell, start the program with exec."));
     }
 
     private FoundCause found(Optional<Yaml> place, String text) {

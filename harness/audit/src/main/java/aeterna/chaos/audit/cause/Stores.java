@@ -146,9 +146,9 @@ record Stores(Facts facts) {
         var found = FoundCause.of("quorum-lost", workload, confirmed.map(PlacedIssue::place), text)
                 .fixedBy(confirmed.map(Fixes::advice));
         return Optional.of(
-                together || lost.size() == voters
+                together || lost.size() == voters || confirmed.isPresent()
                         ? found
-                        : found.orAdvising(
+                        : found.advising(
                                 "Run " + (2 * lost.size() + 1) + " voters to survive this fault, or expect BROKEN."));
     }
 

@@ -8,94 +8,91 @@ import static aeterna.chaos.audit.cause.Scene.podSpec;
 import aeterna.chaos.model.Entry;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The causes of lost writes. */
 class LostDataTest {
-    private static final String MOUNT =
-            container("env: [{name: DATA_DIR, value: /data}], volumeMounts: [{name: data, mountPath: /data}]");
-    private static final String CLAIM = podSpec("volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]");
+    static final String CLAIM = podSpec("volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]");
+    static final String EMPTY_DIR = podSpec("volumes: [{name: data, emptyDir: {}}]");
+    static final String MOUNT = mountedAt("/data");
 
-    private static Scene replaced(String... patches) {
+    private static String mountedAt(String path) {
+        return container("volumeMounts: [{name: data, mountPath: " + path + "}]");
+    }
+
+    /** The only pod is replaced by one that stores the keys in that directory. */
+    static Scene replaced(String directory, String... patches) {
         var scene = new Scene().workload("web", 1, patches);
         scene.pod("web-1").killed();
-        scene.successor("web", "a").starts(0.2, 2);
+        scene.successor("web", "a").starts(0.2, 2).storesKeysIn(directory);
         return scene;
     }
 
     @Test
     void anEmptyDirIsNoCauseIfOnlyTheLatestWritesAreLost() {
-        var emptyDir = podSpec("volumes: [{name: data, emptyDir: {}}]");
-        cause(replaced(MOUNT, emptyDir).lost(-5, 0), "data-in-pod", "web")
+        cause(replaced("/data/db", MOUNT, EMPTY_DIR).lost(-5, 0), "data-in-pod", "web")
                 .patches("PersistentVolumeClaim shop/web-data", "'remove'", "Recreate");
-        noCause(replaced(MOUNT, emptyDir).lost(-1, 0));
+        noCause(replaced("/data/db", MOUNT, EMPTY_DIR).lost(-1, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/data", "/config", "/srv/blog", "/var/cache", "/tmp"})
+    void aLossDespiteAClaimHasNoCauseWhereverItIsMounted(String path) {
+        noCause(replaced(path + "/uploads", mountedAt(path), CLAIM).lost(-5, 0));
     }
 
     @Test
-    void aHostPathStaysOnItsNode() {
-        cause(
-                        replaced(MOUNT, podSpec("volumes: [{name: data, hostPath: {path: /srv}}]"))
-                                .lost(-5, 0),
-                        "data-on-node",
-                        "web")
+    void aCopyOutsideTheClaimIsNoCause() {
+        var scene = replaced("/tmp/spool", MOUNT, CLAIM);
+        scene.latest().storesKeysIn("/data");
+        noCause(scene.lost(-5, 0));
+    }
+
+    @Test
+    void aDirectoryThatOnlyStartsLikeTheMountIsOutsideIt() {
+        cause(replaced("/database", MOUNT, CLAIM).lost(-5, 0), "data-outside-volume", "/database")
                 .advises();
     }
 
     @Test
-    void thereIsNoVolume() {
-        cause(replaced(container("env: [{name: DATA_DIR, value: /data}]")).lost(-5, 0), "no-volume", "web")
-                .advises();
+    void aClaimThatIsMountedAsOneFileCounts() {
+        var file = container("volumeMounts: [{name: data, mountPath: /app/shop.db, subPath: shop.db}]");
+        noCause(replaced("/app", file, CLAIM).lost(-5, 0));
     }
 
     @Test
-    void theVolumeIsMountedElsewhere() {
-        cause(
-                        replaced(MOUNT, CLAIM, container("env: [{name: DATA_DIR, value: /var/data}]"))
-                                .lost(-5, 0),
-                        "data-outside-volume",
-                        "web")
-                .advises();
+    void noClaimHelpsAStoreThatSavesNothing() {
+        var scene = new Scene().workload("web", 1, MOUNT, EMPTY_DIR);
+        scene.pod("web-1").killed();
+        scene.successor("web", "a").starts(0.2, 2).storesKeysIn();
+        noCause(scene.lost(-5, 0));
     }
 
     @Test
-    void aLossDespiteAClaimHasNoCause() {
-        noCause(replaced(MOUNT, CLAIM).lost(-5, 0));
+    void aCallerThatWasRestartedWithItsStoreNeedsNoVolume() {
+        var scene = replaced("/spool").workload("db", 1).calls("web", "db");
+        scene.pod("db-1").killed();
+        noCause(scene.lost(-5, 0));
     }
 
-    @Test
-    void anApplicationWithADatabaseNeedsNoVolume() {
-        noCause(replaced().workload("db", 1).calls("web", "db").lost(-5, 0));
-    }
-
-    @Test
-    void aPasswordFileIsNoDataDirectory() {
-        noCause(replaced(container("env: [{name: DATABASE_PASSWORD_FILE, value: /run/secrets/password}]"), MOUNT, CLAIM)
-                .lost(-5, 0));
-    }
-
-    @Test
-    void noClaimHelpsARedisThatSavesNothing() {
-        noCause(replaced(
-                        MOUNT,
-                        podSpec("volumes: [{name: data, emptyDir: {}}]"),
-                        container("image: 'redis:7', args: ['--save', '', '--appendonly', 'no']"))
-                .lost(-5, 0));
-    }
-
-    private static Scene lostItsPrimary(String postgresql) {
+    static Scene lostItsPrimary(String postgresql, String successor) {
         var scene = new Scene()
                 .controller("Cluster", "db", 3)
                 .object(
                         "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {instances: 3, postgresql: {"
                                 + postgresql + "}}}")
-                .add(new Entry.RoleChanged(Scene.at(-5), "postgres", "db-1", "primary", "", Duration.ZERO));
+                .add(new Entry.RoleChanged(Scene.at(-5), "postgres", "db-1", "primary", "", Duration.ZERO))
+                .add(new Entry.RoleChanged(Scene.at(9), "postgres", successor, "primary", "", Duration.ZERO));
         scene.pod("db-1").killed();
         return scene;
     }
 
     @Test
     void replicationIsTheCauseOnlyIfItIsAsynchronousAndTheLatestWritesAreLost() {
-        cause(lostItsPrimary("").lost(-1, 0), "asynchronous-replication", "db").advises();
-        noCause(lostItsPrimary("").lost(-5, 0));
-        noCause(lostItsPrimary("synchronous: {method: any, number: 1}").lost(-1, 0));
+        cause(lostItsPrimary("", "db-2").lost(-1, 0), "asynchronous-replication", "db")
+                .advises();
+        noCause(lostItsPrimary("", "db-2").lost(-5, 0));
+        noCause(lostItsPrimary("synchronous: {method: any, number: 1}", "db-2").lost(-1, 0));
     }
 }

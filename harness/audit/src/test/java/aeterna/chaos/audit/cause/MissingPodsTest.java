@@ -143,8 +143,14 @@ class MissingPodsTest {
 
     @Test
     void aRollingUpdateSharesAVolume() {
-        scene.workload("web", 1, podSpec("volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"))
-                .hits("web-1");
+        scene.workload(
+                        "web",
+                        1,
+                        podSpec("volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"),
+                        container("volumeMounts: [{name: data, mountPath: /data}]"))
+                .hits("web-1")
+                .pod("web-1")
+                .locks("/data/lock");
         scene.object(
                 "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}");
         scene.successor("web", "b")

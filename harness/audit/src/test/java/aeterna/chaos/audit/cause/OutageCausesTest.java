@@ -40,13 +40,8 @@ class OutageCausesTest {
         return scene.failing(0.2, 20, REFUSED);
     }
 
-    /** A rolling update in which each new pod is Ready after a second. */
     private Scene rolls(String name, double stopping, int code) {
-        for (var i = 1; i <= 2; i++) {
-            scene.hits(name + "-" + i).successor(name, "b").starts(3 * i - 2.9, 3 * i - 2);
-            scene.pod(name + "-" + i).stops(3 * i - 1.9, 3 * i - 1.9 + stopping, code);
-        }
-        return scene;
+        return RoutingRivals.rolls(scene, name, stopping, code);
     }
 
     @Test
@@ -139,20 +134,92 @@ class OutageCausesTest {
                 .calls("web", "db")
                 .pod("web-1")
                 .logs(1.2, 59, "broken pipe");
-        var found = rolls("db", 0.1, 0).failing(1.2, 60, UNAVAILABLE).outage();
+        rolls("db", 0.1, 0).latest().listens(30);
+        var found = scene.failing(1.2, 60, UNAVAILABLE).outage();
         cause(found, "application-not-recovered", "web").noPatch();
         assertThat(found.logLines()).containsExactly("web-1, 50 times: broken pipe");
     }
 
     @Test
     void aDependencyWithoutAProbeRefusesItsCaller() {
-        scene.workload("web", 2)
-                .workload("db", 2, NO_PROBE)
-                .calls("web", "db")
-                .pod("web-1")
-                .logs(1.2, 19.9, "connection refused");
-        cause(rolls("db", 2, 0).failing(1.2, 20, UNAVAILABLE).outage(), "no-readiness-probe", "db")
+        scene.workload("web", 2).workload("db", 2, NO_PROBE).calls("web", "db");
+        rolls("db", 2, 0).latest().listensNowhere(6).listensNowhere(18);
+        cause(scene.failing(1.2, 20, UNAVAILABLE).outage(), "no-readiness-probe", "db")
                 .patches("tcpSocket");
+    }
+
+    @Test
+    void aLineInTheDependencysLogDoesNotBlameItsProbe() {
+        scene.workload("web", 2).workload("db", 2).calls("web", "db");
+        rolls("db", 2, 0).latest().logs(39.5, 39.5, "accepted the first connection");
+        noCause(scene.failing(1.2, 40, UNAVAILABLE).outage());
+
+        scene.latest().listens(10);
+        cause(scene.outage(), "application-not-recovered", "web");
+    }
+
+    @Test
+    void aProbeCannotHelpTheOnlyPodAfterACrash() {
+        scene.workload("web", 1, NO_PROBE).pod("web-1").killed();
+        scene.successor("web", "a").starts(0.2, 1);
+        cause(scene.failing(0.1, 20, REFUSED).outage(), "single-replica", "web").patches("'/spec/replicas'");
+    }
+
+    @Test
+    void aSecondPodWouldWaitForTheLeaseToo() {
+        scene.workload("web", 1).pod("web-1").killed();
+        scene.successor("web", "a").starts(0.2, 20).logs(1, 19, "waiting for the lease of the previous owner");
+        var found = scene.failing(0.1, 20, REFUSED).outage();
+        assertThat(found.fix()).isEmpty();
+        assertThat(found.logLines()).singleElement().asString().contains("waiting for the lease");
+
+        scene.add(new Entry.LockSeen(Scene.at(-1), "web", "web-1_a", Duration.ofSeconds(19)))
+                .add(new Entry.LockSeen(Scene.at(19), "web", "web-new1_b", Duration.ofSeconds(19)));
+        cause(scene.outage(), "no-leader", "web for 19 s").advises();
+    }
+
+    @Test
+    void onlyTheStartUpLineBeforeAWaitIsShown() {
+        scene.workload("web", 1).pod("web-1").killed();
+        scene.successor("web", "a")
+                .starts(0.2, 20)
+                .logs(0.8, 0.8, "version 3")
+                .logs(0.9, 0.9, "WARN no cache")
+                .logs(1, 1, "replaying the journal")
+                .logs(19.5, 19.5, "listening");
+
+        assertThat(scene.failing(0.1, 20, REFUSED).outage().logLines())
+                .containsExactly("web-new1: WARN no cache", "web-new1: replaying the journal");
+    }
+
+    @Test
+    void aHookThatStopsTheServerIsNoDelay() {
+        scene.workload("web", 2, Scene.container("lifecycle: {preStop: {exec: {command: [nginx, -s, quit]}}}"));
+        cause(rolls("web", 0.5, 0).failing(1.1, 1.6, REFUSED).broken("errorRate"), "no-prestop", "web")
+                .advises();
+    }
+
+    @Test
+    void aHookOfUnknownLengthThatTookLongIsNotBlamed() {
+        scene.workload("web", 2, Scene.container("lifecycle: {preStop: {exec: {command: [drain]}}}"));
+        noCause(rolls("web", 9, 0).failing(1.1, 1.6, UNAVAILABLE).broken("errorRate"));
+    }
+
+    @Test
+    void aProbeOfAnotherPortNeedsNoLongerStart() {
+        scene.workload("web", 2, Scene.container("livenessProbe: {tcpSocket: {port: 9}}"))
+                .pod("web-1")
+                .killed();
+        scene.successor("web", "a")
+                .is(0.2, PodStep.UNREADY)
+                .listens(5)
+                .restarts(8, 0, "Completed")
+                .event(6, "Unhealthy", "Liveness probe failed: dial tcp 10.0.0.1:9: connection refused")
+                .event(7, "Killing", "Container main failed liveness probe, will be restarted");
+        var found = scene.broken("redundancyTime");
+
+        cause(found, "liveness-restart", "10.0.0.1:9");
+        assertThat(found.fix()).isEmpty();
     }
 
     @Test
@@ -246,12 +313,12 @@ class OutageCausesTest {
     }
 
     @Test
-    void theGracePeriodEndsTooSoon() {
+    void aHookUsesUpTheGracePeriod() {
         scene.workload(
                 "web",
                 2,
                 podSpec("terminationGracePeriodSeconds: 2"),
-                container("lifecycle: {preStop: {sleep: {seconds: 1}}}"));
+                container("lifecycle: {preStop: {sleep: {seconds: 2}}}"));
         cause(
                         rolls("web", 2.5, 137)
                                 .failing(3, 3.3, "reset")
@@ -314,8 +381,12 @@ class OutageCausesTest {
     void aStatefulSetWaitsForAPodThatIgnoresSigterm() {
         scene.controller("StatefulSet", "web", 1).hits("web-1").pod("web-1").stops(0.1, 30.5, 137);
         scene.successor("web", "a").starts(30.6, 32);
-        cause(scene.failing(0.1, 32, REFUSED).outage(), "slow-termination", "web")
-                .advises();
+        var found = scene.failing(0.1, 32, REFUSED).outage();
+        cause(found, "slow-termination", "web");
+        assertThat(found.fix()).isEmpty();
+
+        scene.latest().ignoresItsSignal(true);
+        cause(scene.outage(), "stop-signal-ignored", "sh").advises();
     }
 
     @Test

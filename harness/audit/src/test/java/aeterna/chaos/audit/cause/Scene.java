@@ -143,6 +143,11 @@ final class Scene {
         return pod.on("node-6");
     }
 
+    /** The pod that was added last. */
+    ScenePod latest() {
+        return List.copyOf(pods.values()).get(pods.size() - 1);
+    }
+
     Scene hits(String... names) {
         Stream.of(names).forEach(name -> hitPods.add("shop/" + name));
         return this;
@@ -171,6 +176,12 @@ final class Scene {
                 .collect(Collectors.toMap(Op::key, op -> 1));
         add(Entry.ReadBack.of(at(END), CLIENT, "through the Service", true, kept));
         return explain("noDataLoss", Reason.DATA_LOST, List.of());
+    }
+
+    /** One request that was sent early, and failed late. */
+    Scene failsInFlight(double sent, double ended) {
+        return add(new Op(
+                CLIENT, kind, Op.Connection.NEW, at(sent), at(sent), at(ended), Op.Outcome.FAIL, "", "reset", "", 0));
     }
 
     Scene writing() {
@@ -365,6 +376,34 @@ final class Scene {
 
         ScenePod event(double seconds, String reason, String message) {
             add(new Diagnostic.EventSeen(at(seconds), reason, "Pod/" + name, message, 1));
+            return this;
+        }
+
+        /** An inspection finds that it listens, and that those pods have connected to it. */
+        ScenePod listens(double seconds, String... callers) {
+            add(new Diagnostic.PortsSeen(at(seconds), name, List.of(8080), List.of(callers)));
+            return this;
+        }
+
+        ScenePod listensNowhere(double seconds) {
+            add(new Diagnostic.PortsSeen(at(seconds), name, List.of(), List.of()));
+            return this;
+        }
+
+        ScenePod storesKeysIn(String... directories) {
+            return inspected(false, List.of(), List.of(directories));
+        }
+
+        ScenePod locks(String file) {
+            return inspected(false, List.of(file), List.of());
+        }
+
+        ScenePod ignoresItsSignal(boolean ignores) {
+            return inspected(ignores, List.of(), List.of());
+        }
+
+        private ScenePod inspected(boolean ignoresStop, List<String> locked, List<String> keys) {
+            add(new Diagnostic.ContainerSeen(at(END + 5), name, "main", "sh", ignoresStop, locked, keys));
             return this;
         }
 

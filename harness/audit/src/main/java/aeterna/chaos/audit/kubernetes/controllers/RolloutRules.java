@@ -9,6 +9,7 @@ import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.PodCount;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.StorePods;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
@@ -46,7 +47,7 @@ public final class RolloutRules {
                             pods.name(),
                             "a rollout needs " + (places + 1) + " pods at once, and the required anti-affinity allows "
                                     + places,
-                            "spec: {strategy: {rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}");
+                            Remedies.ofSpec(Remedies.NO_SURGE));
         }
     }
 
@@ -55,7 +56,7 @@ public final class RolloutRules {
             "updated-all-at-once",
             Severity.WARNING,
             "A rollout can be an outage, and a version that does not start leaves no pod running.",
-            "Set maxUnavailable below the number of pods. In a Deployment, use maxUnavailable: 0 with maxSurge: 1.",
+            "Lower maxUnavailable, so that enough pods keep serving. In a Deployment, use maxUnavailable: 0 with maxSurge: 1.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment",
             "RollingUpdateScenario",
             Rule.forEach(Manifests::podControllers, RolloutRules::rolloutStopsAllPods));
@@ -103,7 +104,7 @@ public final class RolloutRules {
             "recreated-for-update",
             Severity.WARNING,
             "Every rollout is an outage until the first new pod is ready.",
-            "Remove spec.strategy, unless two versions must never run together. By default, new pods start before old pods stop.",
+            "Set spec.strategy.type to RollingUpdate, unless two versions must never run together. New pods then start before old pods stop.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#recreate-deployment",
             "RollingUpdateScenario",
             WorkloadCheck.of(RolloutRules::recreateStrategy));
@@ -116,7 +117,7 @@ public final class RolloutRules {
                     pods.object().at("spec", "strategy").orElseThrow(),
                     pods.id(),
                     "all pods stop before the first new pod starts",
-                    Optional.of("spec: {strategy: null}")
+                    Optional.of(Remedies.ofSpec(Remedies.ROLLING_UPDATE))
                             .filter(patch -> !StorePods.areStateful(pods) && UpdateStrategy.canSurge(pods, manifests)));
         }
     }

@@ -10,12 +10,12 @@ import aeterna.chaos.audit.kubernetes.pods.StorePods;
 import java.util.Optional;
 
 /** Decides whether a second replica can be advised, and suggested as a patch. */
-final class SecondReplica {
+public final class SecondReplica {
     static final String ADVICE =
             "Run at least two replicas. Spread them over nodes, add a PodDisruptionBudget, and give them a preStop sleep.";
-    private static final String FOR_STORES =
+    public static final String FOR_STORES =
             "Set up the application's own replication, for example with its operator. More replicas alone would be"
-                    + " independent instances with different data.";
+                    + " independent instances with different data. Otherwise, shorten its restart.";
 
     private SecondReplica() {}
 

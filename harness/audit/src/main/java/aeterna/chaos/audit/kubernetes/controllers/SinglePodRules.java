@@ -7,6 +7,7 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.PodClaims;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
@@ -18,6 +19,11 @@ import java.util.stream.Collectors;
 
 /** The rules for workloads that depend on one pod. */
 public final class SinglePodRules {
+    /** The advice for a Service that selects one fixed pod. */
+    public static final String FOLLOW_A_FAILOVER =
+            "Let the Service follow a failover: select a role label that an operator sets,"
+                    + " or use clients that find the primary themselves.";
+
     private SinglePodRules() {}
 
     /** A single pod behind a Service, or a controller with leader election and no standby. */
@@ -47,10 +53,7 @@ public final class SinglePodRules {
         fixedPodServices(pods, manifests)
                 .forEach(service -> findings.independent(true)
                         .unless(pods.replicasDoubt().or(() -> manifests.unknownController(service)))
-                        .advising(
-                                "Let the Service follow a failover: select a role label that an operator sets,"
-                                        + " or use clients that find the primary themselves.",
-                                true)
+                        .advising(FOLLOW_A_FAILOVER, true)
                         .at(
                                 service.atOrSelf("spec", "selector"),
                                 KubeObjects.id(service),
@@ -74,7 +77,7 @@ public final class SinglePodRules {
                                     pods.object().atOrSelf("spec", "replicas"),
                                     pods.id(),
                                     "only one pod serves " + KubeObjects.id(service),
-                                    SecondReplica.patch("spec: {replicas: 2}", pods, manifests)));
+                                    SecondReplica.patch(Remedies.ofSpec(Remedies.TWO_REPLICAS), pods, manifests)));
         }
     }
 

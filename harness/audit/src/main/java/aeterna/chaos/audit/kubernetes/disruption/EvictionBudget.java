@@ -5,6 +5,7 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.PodCount;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.yaml.Yaml;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  * @param countsOthers whether it also selects pods of Jobs or DaemonSets
  */
 record EvictionBudget(Yaml object, List<PodController> over, boolean countsOthers) {
-    private static final String ONE_POD = "spec: {minAvailable: null, maxUnavailable: 1}";
+    private static final String ONE_POD = Remedies.ofSpec(Remedies.ONE_EVICTION);
 
     /** The PDBs whose number of pods is known. A PDB that selects by role or pod name counts an unknown part of a workload. */
     static List<EvictionBudget> all(Manifests manifests) {

@@ -102,7 +102,7 @@ public final class LivenessRules {
             "killed-at-start",
             Severity.WARNING,
             "On a busy node, for example after a failure, the container can be restarted repeatedly before it finishes starting.",
-            "Add a startupProbe whose failureThreshold x periodSeconds covers the slowest start.",
+            "Use a startupProbe whose failureThreshold x periodSeconds covers the slowest start.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#when-should-you-use-a-startup-probe",
             "AeternaPodLossScenario",
             WorkloadCheck.of(LivenessRules::shortStartupAllowance));

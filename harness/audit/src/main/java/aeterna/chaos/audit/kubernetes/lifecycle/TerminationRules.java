@@ -7,6 +7,7 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.PodClaims;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.StorePods;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.Containers;
@@ -27,7 +28,8 @@ public final class TerminationRules {
             Severity.WARNING,
             "During a rollout, drain or scale-down, some requests can be refused, because a terminating pod is removed"
                     + " from the endpoints with a delay.",
-            "Delay the shutdown with lifecycle.preStop.sleep.seconds: 5, and keep the termination grace period longer than that.",
+            "Delay the shutdown with lifecycle.preStop.sleep.seconds: 5,"
+                    + " and leave the shutdown enough of the termination grace period after that.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination",
             "RollingUpdateScenario",
             WorkloadCheck.of(TerminationRules::missingPreStopDelay));
@@ -62,7 +64,7 @@ public final class TerminationRules {
                         "spec: {template: {spec: {"
                                 + (pods.gracePeriod() < 10 ? "terminationGracePeriodSeconds: 30, " : "")
                                 + "containers: [{name: " + YamlText.of(Backends.name(container))
-                                + ", lifecycle: {preStop: {sleep: {seconds: 5}}}}]}}}"));
+                                + ", " + Remedies.PRE_STOP_DELAY + "}]}}}"));
     }
 
     /** A preStop hook that runs a shell or sleep in an image that is known to lack it. */

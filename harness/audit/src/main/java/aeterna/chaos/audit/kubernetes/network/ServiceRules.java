@@ -7,6 +7,7 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
@@ -118,7 +119,7 @@ public final class ServiceRules {
                         unready,
                         KubeObjects.id(service),
                         "the Service ignores the readiness of its pods",
-                        Optional.of("spec: {publishNotReadyAddresses: null}")
+                        Optional.of(Remedies.ofSpec(Remedies.ONLY_READY_PODS))
                                 // Voters may need this Service to find each other before they are ready.
                                 .filter(patch -> manifests.selected(service).stream()
                                         .allMatch(pods -> pods.quorum().isEmpty()))));

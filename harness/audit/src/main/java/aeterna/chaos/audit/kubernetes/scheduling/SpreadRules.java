@@ -42,7 +42,7 @@ public final class SpreadRules {
             "one-zone",
             Severity.INFO,
             "One zone failure can take down all replicas.",
-            "Also spread the pods over topology.kubernetes.io/zone.",
+            "Spread the pods over topology.kubernetes.io/zone with a topologySpreadConstraint.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
             "ZoneOutageScenario",
             WorkloadCheck.of(SpreadRules::mayShareZone));

@@ -44,7 +44,7 @@ public final class TolerationRules {
             "evicted-late",
             Severity.INFO,
             "After a node fails, its pods are replaced only minutes later. The other pods carry their load until then.",
-            "Tolerate node.kubernetes.io/unreachable and node.kubernetes.io/not-ready with a tolerationSeconds of 60 or less.",
+            "Tolerate node.kubernetes.io/unreachable and node.kubernetes.io/not-ready with a shorter tolerationSeconds.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions",
             "ZoneOutageScenario",
             WorkloadCheck.of(TolerationRules::longNodeFailureToleration));

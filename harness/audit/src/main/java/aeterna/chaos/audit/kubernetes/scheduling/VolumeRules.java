@@ -7,6 +7,7 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.PodClaims;
+import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.StorePods;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
@@ -43,7 +44,7 @@ public final class VolumeRules {
                             pods.id(),
                             "the new pod starts before the old pod releases the claim "
                                     + KubeObjects.displayName(claim),
-                            "spec: {strategy: {type: Recreate, rollingUpdate: null}}"));
+                            Remedies.ofSpec(Remedies.RECREATE)));
         }
     }
 

@@ -1,0 +1,35 @@
+package aeterna.chaos.audit.cause;
+
+import aeterna.chaos.model.Explanation;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** For each cause, two histories with the same symptoms: one in which it is true, and one of its nearest rival. */
+final class Rivals {
+    /** Writes one of the two histories. */
+    interface Twins {
+        Explanation explain(Scene scene, boolean rival);
+    }
+
+    /** @param rival the other explanation, in words */
+    record Rivalry(String id, String rival, Twins twins) {
+        @Override
+        public String toString() {
+            return id + ", and not " + rival;
+        }
+    }
+
+    private final Map<String, Rivalry> all = new LinkedHashMap<>();
+
+    void add(String id, String rival, Twins twins) {
+        all.put(id, new Rivalry(id, rival, twins));
+    }
+
+    static Map<String, Rivalry> all() {
+        var rivals = new Rivals();
+        RoutingRivals.addTo(rivals);
+        PodRivals.addTo(rivals);
+        StoreRivals.addTo(rivals);
+        return rivals.all;
+    }
+}
