@@ -1,5 +1,6 @@
 package aeterna.chaos.check.data;
 
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
@@ -7,6 +8,7 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.Verdict;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,9 +21,12 @@ public final class Expiry {
             Remark.clue("the oldest keys are missing, so if the store deletes data by design, set 'expiry'"
                     + " on the client to the time that it keeps a record");
 
+    /** How far the report of a pod's change can be from its effect on the requests. */
+    private static final long REPORTED = Duration.ofSeconds(2).toNanos();
+
     private Expiry() {}
 
-    /** The hint if the keys are the oldest of their store, and it has newer ones; otherwise empty. */
+    /** The hint if the keys are the oldest of their store, it has newer ones, and no restart lies between them; otherwise empty. */
     public static List<Remark> hint(Set<String> missing, History history) {
         var endpoints = history.endpoints();
         var byStore = Ledger.writes(history)
@@ -37,11 +42,19 @@ public final class Expiry {
             var found = times.get(false);
             if (lost.getCount() > 1
                     && found.getCount() > 0
-                    && Ledger.likeExpiry(lost.getMin(), lost.getMax(), found.getMin())) {
+                    && Ledger.likeExpiry(lost.getMin(), lost.getMax(), found.getMin())
+                    && !podChanged(history, lost.getMax(), found.getMin())) {
                 return List.of(HINT);
             }
         }
         return List.of();
+    }
+
+    /** A store that restarts empty loses its oldest keys too, and an expiry would hide that. */
+    private static boolean podChanged(History history, long newestLost, long oldestFound) {
+        var from = Math.max(history.injectedAt().orElse(Long.MAX_VALUE), Math.min(newestLost, oldestFound) - REPORTED);
+        var to = Math.max(newestLost, oldestFound) + REPORTED;
+        return history.all(Entry.PodSeen.class).anyMatch(pod -> from <= pod.at() && pod.at() <= to);
     }
 
     /** A VOID finding if all that a client wrote before the fault had expired when it was read back. */

@@ -72,15 +72,15 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
         var missing = Ledger.of(history, clients).lost().stream()
                 .filter(key -> !corrupted.contains(key))
                 .count();
-        return Optional.of(
-                Finding.of(promise, Verdict.BROKEN, corrupted.size() + " records are stored with a wrong value")
-                        .asStandalone()
-                        .with(keys(corrupted, history))
-                        .with(
-                                missing == 0
-                                        ? List.of()
-                                        : List.of(Remark.essential(missing + " other acknowledged writes are lost")))
-                        .withReason(Reason.DATA_LOST));
+        var records = corrupted.size() == 1 ? "1 record is" : corrupted.size() + " records are";
+        return Optional.of(Finding.of(promise, Verdict.BROKEN, records + " stored with a wrong value")
+                .asStandalone()
+                .with(keys(corrupted, history))
+                .with(
+                        missing == 0
+                                ? List.of()
+                                : List.of(Remark.essential(missing + " other acknowledged writes are lost")))
+                .withReason(Reason.DATA_LOST));
     }
 
     /** A VOID finding if the ledger cannot show that a promise about writes was kept. */

@@ -47,6 +47,15 @@ class NoAcknowledgedWriteLostTest {
     }
 
     @Test
+    void aStoreThatRestartedEmptyIsNotToldToExpireItsKeys() {
+        histories.ok(0, 4).readBack("primary", true, Map.of("w-2", 1, "w-3", 1));
+        assertThat(Reasons.full(judge())).contains("'expiry'");
+
+        histories.act(100).pod(150, "db-0", "1", 1, "StatefulSet/db", false, false);
+        assertThat(Reasons.full(judge())).startsWith("2 of 4").doesNotContain("'expiry'");
+    }
+
+    @Test
     void aLostOneIsLostEvenIfAReplicaStillHasIt() {
         histories.ok(0, 1).readBack("primary", true, Map.of()).readBack("replica", false, Map.of("w-0", 1));
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
