@@ -87,8 +87,13 @@ func serveItems(dir string) {
 	file := func(r *http.Request) string { return filepath.Join(dir, "item-"+filepath.Base(r.PathValue("id"))) }
 	http.HandleFunc("PUT /items/{id}", func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
+		// A kill between creating and writing the item itself would leave it empty.
+		incoming := file(r) + ".new"
 		if err == nil {
-			err = os.WriteFile(file(r), body, 0o600)
+			err = os.WriteFile(incoming, body, 0o600)
+		}
+		if err == nil {
+			err = os.Rename(incoming, file(r))
 		}
 		if err != nil {
 			log.Printf("ERROR PUT %s: %v", r.URL.Path, err)
