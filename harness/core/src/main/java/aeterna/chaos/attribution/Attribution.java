@@ -126,7 +126,7 @@ public record Attribution(Outage outage, List<Share> shares) {
         return shares.stream().max(Comparator.comparing(Share::took)).orElseThrow();
     }
 
-    /** The dominant share in one line, such as {@code 31.2 s of it to detect (node declared silent)}. */
+    /** The dominant share in one line, such as {@code detecting the failure took 31.2 s (node declared silent)}. */
     @Override
     public String toString() {
         if (shares.size() == 1) {
@@ -135,13 +135,15 @@ public record Attribution(Outage outage, List<Share> shares) {
         var dominant = dominant();
         // The last share is the remainder. Nothing shows that the client was reconnecting in it.
         if (dominant.stages().contains(Stage.RECONNECT)) {
-            return Words.of(dominant.took()) + " of it after the last observed step ("
-                    + shares.get(shares.size() - 2).end() + ")";
+            return "requests kept failing for " + Words.of(dominant.took()) + " after the last observed change: "
+                    + shares.get(shares.size() - 2).end();
         }
         // Several stages share a part if nothing marked the border between them, so not all of them need have taken
         // place.
-        return Words.of(dominant.took())
-                + (dominant.stages().size() == 1 ? " of it to " + dominant.name() : " of it until " + dominant.end())
+        var took = " took " + Words.of(dominant.took())
                 + (dominant.timers().isEmpty() ? "" : " (" + dominant.timers() + ")");
+        return dominant.stages().size() == 1
+                ? dominant.stages().iterator().next().activity() + took
+                : "the longest wait" + took + ", and ended with this change: " + dominant.end();
     }
 }

@@ -62,7 +62,7 @@ public final class PowerCut extends NodeOutage {
                     ONLY_CLAIMS);
         }
         var spared = spared(pods, aimed.pods(), layout);
-        var witness = new PowerCutWitness(testbed.disks(), layout.disks(), spared);
+        var witness = new PowerCutWitness(testbed.disks(), layout.disks());
         var off = SilenceWitness.around(
                 NodeFault.aim(this, testbed, nodes, new Undo.PowerOn(nodes), witness::cutPower, PowerOffNode::off),
                 testbed,

@@ -112,11 +112,11 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
 
     /** Masks before it truncates, because a truncated URL no longer shows where its password ends. */
     private String masked(String text) {
-        return cut(secrets.of(StructuredLogLine.messageFirst(text)));
+        return cut(secrets.of(StructuredLogLine.readable(text)));
     }
 
     private static String shape(TimedLine line) {
-        return Diagnostic.LogLine.shape(cut(StructuredLogLine.messageFirst(line.text())));
+        return Diagnostic.LogLine.shape(cut(StructuredLogLine.readable(line.text())));
     }
 
     /** Without control characters. */

@@ -5,18 +5,17 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
-/** Moves the message of a JSON log line to its start. Otherwise timestamps and ids fill the part of the line that is kept. */
+/** Reduces a JSON log line to what a person reads. Otherwise timestamps and ids fill the part of the line that is kept. */
 final class StructuredLogLine {
     private static final List<String> MESSAGE = List.of("msg", "message");
-    private static final List<String> LEVEL = List.of("level", "severity", "error_severity");
-    private static final List<String> TIME = List.of("ts", "time", "timestamp", "@timestamp", "log_time");
+    private static final List<String> LEVEL = List.of("level", "severity", "error_severity", "log.level");
+    private static final List<String> ERROR = List.of("error", "err", "exception");
 
     private StructuredLogLine() {}
 
-    /** The level, the message and the other fields, without the time. A line that is not JSON with a message stays as it is. */
-    static String messageFirst(String line) {
+    /** The level, the message and the error. A line that is not JSON with a message stays as it is. */
+    static String readable(String line) {
         try {
             return line.startsWith("{") ? of(JsonMapper.shared().readTree(line)).orElse(line) : line;
         } catch (JacksonException notJson) {
@@ -24,23 +23,22 @@ final class StructuredLogLine {
         }
     }
 
-    private static Optional<String> of(JsonNode node) {
-        if (!(node instanceof ObjectNode fields)) {
-            return Optional.empty();
-        }
+    private static Optional<String> of(JsonNode fields) {
         // CloudNativePG wraps each line of PostgreSQL and PgBouncer in a line of its own.
-        return of(fields.path("record"))
-                .or(() -> take(fields, MESSAGE).map(message -> {
-                    var level = take(fields, LEVEL).map(text -> text + " ").orElse("");
-                    return level + message + (fields.remove(TIME).isEmpty() ? "" : " " + fields);
-                }));
+        var wrapped = fields.has("record") ? of(fields.get("record")) : Optional.<String>empty();
+        return wrapped.or(() -> first(fields, MESSAGE)
+                .map(message -> first(fields, LEVEL).map(level -> level + " ").orElse("")
+                        + message
+                        + first(fields, ERROR).map(error -> ": " + error).orElse("")));
     }
 
-    /** Removes and returns the first of those fields that is a string. */
-    private static Optional<String> take(ObjectNode fields, List<String> names) {
+    /** The first of those fields that is a string, or an object with a message. */
+    private static Optional<String> first(JsonNode fields, List<String> names) {
         return names.stream()
-                .filter(name -> fields.path(name).isString())
-                .findFirst()
-                .map(name -> fields.remove(name).asString());
+                .map(fields::path)
+                .map(value -> value.isObject() ? value.path("message") : value)
+                .filter(JsonNode::isString)
+                .map(JsonNode::asString)
+                .findFirst();
     }
 }

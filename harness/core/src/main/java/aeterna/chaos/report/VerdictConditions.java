@@ -1,6 +1,8 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Diagnostic;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent;
@@ -95,6 +97,7 @@ public final class VerdictConditions {
     private static Optional<String> sparedMounts(History history) {
         var paths = history.injection().stream()
                 .flatMap(act -> act.planned().sparedMounts().stream())
+                .filter(mount -> !isOfAnotherStack(history, mount))
                 .map(mount -> mount.substring(mount.indexOf(':') + 1))
                 .distinct()
                 .toList();
@@ -103,6 +106,15 @@ public final class VerdictConditions {
         }
         return Optional.of(
                 "durability not tested for emptyDir or hostPath mounts at " + Words.first(NAMED_PATHS, paths));
+    }
+
+    /** A node also runs the pods that earlier runs left behind. All namespaces of the stack under test are watched. */
+    private static boolean isOfAnotherStack(History history, String mount) {
+        var watched = Stream.concat(
+                        history.first(Entry.PodSeen.class).map(pod -> pod.pod().replaceFirst("/.*", "")).stream(),
+                        history.all(Diagnostic.InNamespace.class).map(Diagnostic.InNamespace::namespace))
+                .collect(Collectors.toSet());
+        return !watched.isEmpty() && !watched.contains(mount.replaceFirst("/.*", ""));
     }
 
     /** Empty unless nodes were hit: node timers play no part when only pods fail. */

@@ -73,7 +73,7 @@ class AttributionTest {
         assertThat(words(split))
                 .containsExactly("detect 18100", "decide 3000", "promote 1500", "publish endpoints 0", "reconnect 900");
         assertThat(split.dominant().end()).isEqualTo("the lease of postgres-1 expired");
-        assertThat(split).hasToString("18.1 s of it to detect (patroni ttl 20 s)");
+        assertThat(split).hasToString("detecting the failure took 18.1 s (patroni ttl 20 s)");
     }
 
     @Test

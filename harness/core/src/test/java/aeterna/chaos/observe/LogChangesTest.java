@@ -66,15 +66,15 @@ class LogChangesTest {
                         11,
                         wrapped.formatted("LOG", "checkpoint complete").replace('\'', '"'))
                 .logs("db-1", 12, wrapped.formatted("FATAL", "too many clients").replace('\'', '"'))
-                .logs("db-1", 13, "{\"msg\":\"login with hunter2\",\"token\":\"abc\"}")
+                .logs("db-1", 13, "{\"msg\":\"login with hunter2\",\"token\":\"abc\",\"err\":{\"message\":\"denied\"}}")
                 .logs("db-1", 14, "{\"status\":\"degraded\"}")
                 .logs("db-1", 15, "{not JSON");
 
         assertThat(found())
                 .extracting(Diagnostic.LogLine::text)
                 .containsExactly(
-                        "FATAL too many clients {\"user\":\"app\"}",
-                        "login with [redacted] {\"token\":\"[redacted]\"}",
+                        "FATAL too many clients",
+                        "login with [redacted]: denied",
                         "{\"status\":\"degraded\"}",
                         "{not JSON");
     }

@@ -16,6 +16,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.custom.deploy.LocalBuilds;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.image.Images;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.testbed.Image;
@@ -202,6 +203,11 @@ public final class AeternaPlan implements StackPlan {
                 .objects());
         release().ifPresent(release -> objects.addAll(release.chart().objects()));
         return new StackContents(objects, List.of());
+    }
+
+    @Override
+    public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> objects) {
+        return release().map(release -> release.chart().explain(rules, objects)).orElseGet(() -> rules.apply(objects));
     }
 
     @Override

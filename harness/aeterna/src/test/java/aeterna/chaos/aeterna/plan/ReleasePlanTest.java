@@ -7,6 +7,7 @@ import aeterna.chaos.aeterna.StackImages;
 import aeterna.chaos.aeterna.deploy.AeternaRelease;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.plan.ReleaseChart;
@@ -61,6 +62,28 @@ class ReleasePlanTest {
                 .filteredOn(id -> id.matches(".*/aeterna(-migration)?"))
                 .containsExactly("Namespace/aeterna", "Service/aeterna", "Deployment/aeterna");
         assertThat(objects.get(objects.size() - 1).document()).contains("mine/aeterna:7");
+    }
+
+    @Test
+    void aCauseInTheChartNamesItsTemplate() {
+        helm.prints(
+                "helm template",
+                "---\n# Source: aeterna/templates/api.yaml\n"
+                        + OBJECTS.replace("---", "---\n# Source: aeterna/templates/deployment.yaml"));
+        var plan = plan(Map.of());
+
+        var found = plan.explain(
+                objects -> new Explanation(
+                        List.of(),
+                        objects.stream()
+                                .filter(object -> KubeObjects.id(object).equals("Deployment/aeterna"))
+                                .map(object -> new Explanation.Cause("rule", "", Optional.of(object.place())))
+                                .findFirst(),
+                        Optional.empty(),
+                        List.of()),
+                plan.contents(PROFILE, StackImages.of("api")).objects());
+
+        assertThat(found.cause().orElseThrow().place()).contains(chart + "/templates/deployment.yaml");
     }
 
     @Test

@@ -167,9 +167,12 @@ public final class HttpOnce implements AutoCloseable {
                 .build();
     }
 
-    /** A response's status and the start of its body, for errors. */
+    /** A response's status and the start of its body, or the title of an HTML page, for errors. */
     public static String said(int code, String body) {
-        return "HTTP " + code + (body.isBlank() ? "" : " " + Words.shortened(body, 160));
+        var text = HtmlPage.summary(body)
+                .map(title -> title.replaceFirst("^" + code + "\\b\\W*", ""))
+                .orElse(body);
+        return "HTTP " + code + (text.isBlank() ? "" : " " + Words.shortened(text, 160));
     }
 
     /**

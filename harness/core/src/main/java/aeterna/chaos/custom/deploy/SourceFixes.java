@@ -24,10 +24,15 @@ public final class SourceFixes {
         sources = RenderedSource.among(steps);
     }
 
-    public Explanation explain(Function<List<Yaml>, Explanation> rules) {
+    SourceFixes(RenderedSource only) {
+        sources = List.of(only);
+    }
+
+    /** @param others the stack's objects that come from none of the sources */
+    public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> others) {
         sources.stream().filter(RenderedSource::isChart).forEach(this::findTemplates);
         var withoutLine = new HashMap<String, String>();
-        var objects = new ArrayList<Yaml>();
+        var objects = new ArrayList<>(others);
         for (var source : sources) {
             for (var object : source.objects()) {
                 var template = Optional.ofNullable(templates.get(source.id(object)))

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.change.HelmChart;
 import aeterna.chaos.fault.change.HelmUpgrade;
 import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.process.Programs;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A local chart that Helm installs without a post-renderer, as one part of a built-in stack. */
@@ -49,6 +51,16 @@ public final class UnmodifiedChart {
     /** The objects that an installation creates, including its hooks. */
     public List<Yaml> objects() {
         return source.objects();
+    }
+
+    /** Applies the rules to a stack's objects. A cause in this chart gets its template as its place, and the edit that fixes it. */
+    public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> stack) {
+        return new SourceFixes(source)
+                .explain(
+                        rules,
+                        stack.stream()
+                                .filter(object -> !objects().contains(object))
+                                .toList());
     }
 
     /** Identifies the chart's files and its values. */

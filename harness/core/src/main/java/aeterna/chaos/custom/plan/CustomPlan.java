@@ -91,7 +91,7 @@ public final class CustomPlan implements StackPlan {
 
     @Override
     public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> objects) {
-        return new SourceFixes(manifests().steps()).explain(rules);
+        return new SourceFixes(manifests().steps()).explain(rules, List.of());
     }
 
     @Override

@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 public final class PowerCutWitness {
     private final Disks disks;
     private final Set<Disk> volumes;
-    private final List<String> spared;
 
     /** A later cut of the same node replaces the testbed's canaries. */
     private final Map<Disk, Canary> canaries = new HashMap<>();
@@ -30,11 +29,9 @@ public final class PowerCutWitness {
     private List<Disk> shutDown = List.of();
     private boolean injected;
 
-    /** @param spared the mounts on the nodes whose unsynced writes survive */
-    public PowerCutWitness(Disks disks, List<Disk> volumes, List<String> spared) {
+    public PowerCutWitness(Disks disks, List<Disk> volumes) {
         this.disks = disks;
         this.volumes = new LinkedHashSet<>(volumes);
-        this.spared = List.copyOf(spared);
     }
 
     /** Injects the fault, and returns the time between the first and the last node. */
@@ -66,8 +63,7 @@ public final class PowerCutWitness {
         if (canaries.keySet().containsAll(volumes)) {
             return new Observation(
                     power.seen(),
-                    power.what() + "; the synced canary is there and the unsynced one is gone on "
-                            + named(disk -> true),
+                    power.what() + "; each of their volumes has its synced canary, and has lost the unsynced one",
                     power.ofTargets());
         }
         var working = named(disk -> !shutDown.contains(disk));
@@ -79,13 +75,7 @@ public final class PowerCutWitness {
                     Extent.PARTLY, "no canary was read from " + named(disk -> !canaries.containsKey(disk)));
         }
         return new Observation(
-                power.seen(),
-                power.what() + "; volumes shut down without a flush: " + named(disk -> true)
-                        + (spared.isEmpty()
-                                ? ""
-                                : "; durability is not tested for these emptyDir or hostPath mounts: "
-                                        + String.join(", ", spared)),
-                power.ofTargets());
+                power.seen(), power.what() + "; all their volumes were shut down without a flush", power.ofTargets());
     }
 
     private String named(Predicate<Disk> which) {

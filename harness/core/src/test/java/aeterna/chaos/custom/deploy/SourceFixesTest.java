@@ -58,14 +58,17 @@ class SourceFixesTest {
                 "web",
                 "[{\"op\":\"add\",\"path\":\"/spec/" + field + "\",\"value\":2}]");
         return new SourceFixes(List.of(RenderedSource.of(step, "shop", "shop", programs, null, List.of())))
-                .explain(objects -> new Explanation(
-                        List.of(),
-                        Optional.of(new Explanation.Cause(
-                                "rule", "", objects.get(0).at("spec").map(Yaml::place))),
-                        Optional.of(new Explanation.Fix(
-                                "",
-                                Stream.concat(Stream.of(patch), Stream.of(more)).toList())),
-                        List.of()))
+                .explain(
+                        objects -> new Explanation(
+                                List.of(),
+                                Optional.of(new Explanation.Cause(
+                                        "rule", "", objects.get(0).at("spec").map(Yaml::place))),
+                                Optional.of(new Explanation.Fix(
+                                        "",
+                                        Stream.concat(Stream.of(patch), Stream.of(more))
+                                                .toList())),
+                                List.of()),
+                        List.of())
                 .withPlaces(found -> found.replace(directory + "/", ""));
     }
 

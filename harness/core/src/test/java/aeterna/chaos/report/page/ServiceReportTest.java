@@ -29,6 +29,7 @@ import aeterna.chaos.report.output.JUnitXml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,6 +193,16 @@ class ServiceReportTest {
     @Test
     void aPodKillDoesNotDependOnNodeTimers() {
         assertThat(VerdictConditions.notes(history(POD))).containsExactly(CAVEAT);
+    }
+
+    @Test
+    void theMountsOfOtherStacksAreLeftOut() {
+        var entries =
+                new ArrayList<>(history(POD, "shop/kv-0:/a", "earlier/web-0:/b").entries());
+        entries.add(new Entry.PodSeen(0, "shop/kv-0", "uid", 0, "StatefulSet/kv", "node-1", true, false));
+
+        assertThat(VerdictConditions.notes(new History(entries)))
+                .containsExactly("durability not tested for emptyDir or hostPath mounts at /a", CAVEAT);
     }
 
     @Test
