@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param origin its endpoint and place
  * @param label its name in messages, such as {@code client api (writes, new connections)}
  * @param reportsDisconnects whether it reports each {@link Disconnect}. If not, their absence proves nothing
+ * @param sendsWrites whether its requests change data. Its kind is {@code READ} if they are not read back
  */
 public record Client(
         String name,
@@ -37,7 +38,8 @@ public record Client(
         Optional<Duration> expiry,
         ClientOrigin origin,
         String label,
-        Boolean reportsDisconnects) {
+        Boolean reportsDisconnects,
+        Boolean sendsWrites) {
     private static final Duration SETTLED = Duration.ofSeconds(2);
     /** Shorter delays are ordinary scheduling jitter. */
     private static final Duration JITTER = Duration.ofMillis(50);
@@ -59,6 +61,43 @@ public record Client(
         origin = origin == null ? OlderHistories.origin(name) : origin;
         label = label == null ? OlderHistories.label(name) : label;
         reportsDisconnects = Boolean.TRUE.equals(reportsDisconnects);
+        sendsWrites = kind == Op.Kind.WRITE || Boolean.TRUE.equals(sendsWrites);
+    }
+
+    /** A client that writes only if its kind says so. */
+    public Client(
+            String name,
+            Op.Kind kind,
+            Op.Connection connection,
+            Duration spacing,
+            Duration deadline,
+            int cap,
+            String vantage,
+            String process,
+            Duration latencyLimit,
+            String caveat,
+            String operation,
+            Optional<Duration> expiry,
+            ClientOrigin origin,
+            String label,
+            Boolean reportsDisconnects) {
+        this(
+                name,
+                kind,
+                connection,
+                spacing,
+                deadline,
+                cap,
+                vantage,
+                process,
+                latencyLimit,
+                caveat,
+                operation,
+                expiry,
+                origin,
+                label,
+                reportsDisconnects,
+                false);
     }
 
     /** A client as older histories store it: its origin and label follow from its name. */
@@ -149,7 +188,8 @@ public record Client(
                 expiry,
                 origin,
                 label,
-                reportsDisconnects);
+                reportsDisconnects,
+                sendsWrites);
     }
 
     /** Whether the store may have deleted by {@code now} what this client wrote at {@code written}. */

@@ -330,7 +330,8 @@ public final class Clients implements Workload {
                 expiry,
                 endpoint.clientOrigin(),
                 endpoint.clientOrigin().clientLabel(shown, connection),
-                traits.reportsDisconnects());
+                traits.reportsDisconnects(),
+                shown == Kind.WRITE);
         return new OpenLoop(
                 client,
                 () -> keys.apply(connector(operation, endpoint, connection)),

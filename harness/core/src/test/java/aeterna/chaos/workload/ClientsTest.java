@@ -76,6 +76,12 @@ class ClientsTest {
     }
 
     @Test
+    void uncheckedWritesAreKnownAsWrites() {
+        assertThat(clients(Reads.from(database))).isNotEmpty().noneMatch(Client::sendsWrites);
+        assertThat(clients(Reads.from(database).uncheckedWrites())).isNotEmpty().allMatch(Client::sendsWrites);
+    }
+
+    @Test
     void databaseClientsLeaveConnectionsForTheApplication() {
         assertThat(clients(Reads.from(database).every(ofMillis(10)).deadline(ofSeconds(30))))
                 .extracting(Client::cap)

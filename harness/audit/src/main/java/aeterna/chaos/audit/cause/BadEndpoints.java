@@ -7,9 +7,11 @@ import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.yaml.Yaml;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The causes of requests that went to an endpoint which did not serve them. */
 record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSet workload) {
@@ -17,6 +19,29 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
     private static final String FAST = "periodSeconds: 1, failureThreshold: 2";
 
     Optional<FoundCause> cause() {
+        var strangers = strangers();
+        return strangers.isPresent() ? strangers : ownPods();
+    }
+
+    /** Pods of another workload that joined the Service. Failures during their stay say nothing about the Service's own pods. */
+    private Optional<FoundCause> strangers() {
+        var own = hop.pods().map(PodLife::name).collect(Collectors.toSet());
+        var mixed = Spans.during(
+                hop.routes(), route -> !own.containsAll(route.ready()) && !Collections.disjoint(own, route.ready()));
+        return hop.routes().stream()
+                .flatMap(route -> route.ready().stream())
+                .filter(name -> !own.contains(name))
+                .findFirst()
+                .filter(any -> failure.isMostlyIn(mixed) && Math.abs(failure.from() - mixed.start()) < 2 * Facts.BLUR)
+                .map(name -> FoundCause.of(
+                        "service-selects-other-pods",
+                        workload,
+                        hop.manifest(facts).map(service -> service.atOrSelf("spec", "selector")),
+                        "Requests failed while Service " + hop.service() + " also selected the pod " + name
+                                + ", which does not belong to " + workload.title() + "."));
+    }
+
+    private Optional<FoundCause> ownPods() {
         return FoundCause.first(
                 this::undetectedNode,
                 this::unreadyPublished,

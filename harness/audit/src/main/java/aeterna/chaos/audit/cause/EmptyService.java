@@ -5,6 +5,7 @@ import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
+import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 
@@ -131,16 +132,29 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
                             + " selects."));
         }
         // A pod that is selected late only waited for a label, or for the endpoints to follow.
-        return Optional.of(FoundCause.of(
-                                "service-misses-pods",
-                                workload,
-                                selector,
-                                "Service " + hop.service() + " does not select the new pods of " + workload.title()
-                                        + ".")
-                        .advising("Select only labels that every version of the pods has."))
-                .filter(any -> workload.rolledOut()
-                        && workload.successors().stream()
-                                .filter(pod -> pod.ready().touches(window.start(), window.end() - Facts.BLUR))
-                                .allMatch(pod -> hop.routedTo(pod).isEmpty()));
+        var neverJoined = workload.successors().stream()
+                .filter(pod -> pod.ready().touches(window.start(), window.end() - Facts.BLUR))
+                .allMatch(pod -> hop.routedTo(pod).isEmpty());
+        return Optional.of(missed(service, selector)).filter(any -> workload.rolledOut() && neverJoined);
+    }
+
+    /** A selected pod is no endpoint either if it lacks the port that the Service names. */
+    private FoundCause missed(Optional<Yaml> service, Optional<Yaml> selector) {
+        var id = "service-misses-pods";
+        var pods = " the new pods of " + workload.title() + ".";
+        return service.stream()
+                .flatMap(Backends::clientPorts)
+                .map(Backends::target)
+                .filter(target -> !target.matches("\\d+"))
+                .findFirst()
+                .map(port -> FoundCause.of(
+                        id,
+                        workload,
+                        service,
+                        "Service " + hop.service() + " does not route to" + pods
+                                + " They lack a label of its selector, or a port with the name " + port + "."))
+                .orElseGet(() -> FoundCause.of(
+                                id, workload, selector, "Service " + hop.service() + " does not select" + pods)
+                        .advising("Select only labels that every version of the pods has."));
     }
 }

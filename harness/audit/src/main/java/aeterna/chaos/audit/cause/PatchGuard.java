@@ -5,8 +5,8 @@ import aeterna.chaos.audit.kubernetes.controllers.SecondReplica;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
 import aeterna.chaos.audit.kubernetes.network.ServiceRules;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Explanation;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -88,7 +88,7 @@ record PatchGuard(Facts facts) {
     /** Whether the clients' writes may end at this workload. */
     private boolean receivesWrites(PodSet workload) {
         return facts.history.externalClients().stream()
-                .filter(client -> client.kind() == Op.Kind.WRITE)
+                .filter(Client::sendsWrites)
                 .map(client -> Hop.of(facts, client))
                 .anyMatch(path -> (path.isEmpty()
                                 || path.stream().anyMatch(hop -> hop.behind().contains(workload)))

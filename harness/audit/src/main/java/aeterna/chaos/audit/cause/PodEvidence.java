@@ -21,7 +21,7 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
 
     /** What a store does at its start can be why its data is gone. */
     private static final Pattern ABOUT_DATA = Pattern.compile(
-            "(?i)drop|delet|remov|truncat|discard|wip(e|ing)|creat|empty|schema|migrat|initdb|seed|restor|recover|replay|snapshot");
+            "(?i)drop|delet|remov|truncat|discard|wip(e|ing)|creat|empty|schema|migrat|initdb|seed|copy|restor|recover|replay|snapshot");
 
     private record Logged(PodLife pod, Diagnostic.LogLine line) {}
 
@@ -62,7 +62,7 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                 .filter(start -> start - Facts.BLUR <= at)
                 .reduce((earlier, later) -> later);
         if (began.isEmpty()
-                || one.line().count() > 1
+                || one.line().count() > 1 + pod.restarts().size()
                 || Diagnostic.LogLine.alarms(one.line().text())) {
             return false;
         }

@@ -3,7 +3,6 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.lifecycle.LivenessRules;
 import aeterna.chaos.audit.kubernetes.pods.ByteSize;
-import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
 record Restarts(Facts facts, PodSet workload) {
     private static final Pattern PROBE_KILL = Pattern.compile("Container (\\S+) failed (liveness|startup) probe");
     private static final Pattern NOT_LISTENING = Pattern.compile("(?i)connection refused");
-
+    private static final Pattern REFUSED_PORT = Pattern.compile(":(\\d{1,5}): (connect: )?connection refused");
     private static final Pattern REJECTED = Pattern.compile("statuscode: 40[0-5]");
 
     /** The kubelet reports the restart after the container's preStop hook and its shutdown. */
@@ -122,12 +121,20 @@ record Restarts(Facts facts, PodSet workload) {
                                     + limit.map(size -> " at its limit of " + size.text())
                                             .orElse("") + ", and was killed.");
                     // The run does not show how much it needs, so the fix is generous.
-                    return found.fixedBy(limit.flatMap(size -> ByteSize.ofQuantity(size.text()))
+                    return found.fixedBy(limit.filter(any -> !mayKeepGrowing(pod))
+                            .flatMap(size -> ByteSize.ofQuantity(size.text()))
                             .map(size -> "resources: {limits: {memory: "
                                     + Math.max(256, Math.round(4 * size.bytes() / ByteSize.MEBIBYTE)) + "Mi}}")
                             .map(setting ->
                                     new Fixes(facts).ofContainer(workload, container.orElseThrow(), setting, setting)));
                 });
+    }
+
+    /** A backlog for another workload, or a leak in a new version, would fill a higher limit too. Both grow while the pod serves. */
+    private boolean mayKeepGrowing(PodLife pod) {
+        var exit = exits(pod).get(0);
+        var served = pod.ready().touches(exit - 2 * Facts.BLUR, exit - Spans.SECOND);
+        return served && (othersDown().touches(exit - Facts.BLUR, exit) || (pod.isNew() && workload.rolledOut()));
     }
 
     private FoundCause killedByProbe(PodLife pod, String name, String kind) {
@@ -138,13 +145,8 @@ record Restarts(Facts facts, PodSet workload) {
                 .map(Diagnostic.EventSeen::message)
                 .filter(message -> message.toLowerCase(Locale.ROOT).startsWith(kind))
                 .toList();
-        var otherPort = container
-                .flatMap(found -> ContainerProbe.of(found, probe))
-                .filter(found -> asksAnotherPort(pod, found))
-                .isPresent();
         var rejected = failures.stream()
-                .filter(message -> REJECTED.matcher(message).find()
-                        || (otherPort && NOT_LISTENING.matcher(message).find()))
+                .filter(message -> REJECTED.matcher(message).find() || asksAnotherPort(pod, container, message))
                 .findFirst();
         if (rejected.isPresent()) {
             // The process may have started long ago, and the probe asks it for something that it does not offer.
@@ -181,24 +183,27 @@ record Restarts(Facts facts, PodSet workload) {
                 .map(handler -> ProbeFixes.set(facts, workload, written, probe, handler))));
     }
 
-    /** Whether the container has ports, by inspection or else by its manifest, and the probe's is not among them. */
-    private boolean asksAnotherPort(PodLife pod, ContainerProbe probe) {
+    /** Whether a probe was refused at a port that is not among the container's, by inspection or else by its manifest. */
+    private boolean asksAnotherPort(PodLife pod, Optional<Yaml> container, String failure) {
         var seen = facts.ports(pod).flatMap(look -> look.listening().stream()).toList();
-        var ports = seen.isEmpty()
-                ? probe.container().listAt("ports").stream()
-                        .flatMap(port -> port.numberAt("containerPort").stream())
-                        .toList()
-                : seen;
-        return !ports.isEmpty()
-                && probe.portNumber().filter(port -> !ports.contains(port)).isPresent();
+        var declared = container.stream()
+                .flatMap(found -> found.listAt("ports").stream())
+                .flatMap(port -> port.numberAt("containerPort").stream());
+        var ports = seen.isEmpty() ? declared.toList() : seen;
+        var refused = REFUSED_PORT.matcher(failure);
+        return !ports.isEmpty() && refused.find() && !ports.contains(Integer.valueOf(refused.group(1)));
     }
 
     private boolean othersWereDown(PodLife pod) {
-        var down = Spans.union(facts.workloads.stream()
+        var down = othersDown();
+        return facts.events(pod, "Unhealthy").anyMatch(event -> down.touches(event.at() - Facts.BLUR, event.at()));
+    }
+
+    private Spans othersDown() {
+        return Spans.union(facts.workloads.stream()
                         .filter(other -> !other.equals(workload))
                         .map(facts::reduced))
                 .or(facts.held);
-        return facts.events(pod, "Unhealthy").anyMatch(event -> down.touches(event.at() - Facts.BLUR, event.at()));
     }
 
     /** Whether the first run that the probe ended had never served. Without a readiness probe, a pod is Ready from its start. */

@@ -214,7 +214,7 @@ class OutageCausesTest {
                 .is(0.2, PodStep.UNREADY)
                 .listens(5)
                 .restarts(8, 0, "Completed")
-                .event(6, "Unhealthy", "Liveness probe failed: dial tcp 10.0.0.1:9: connection refused")
+                .event(6, "Unhealthy", "Liveness probe failed: dial tcp 10.0.0.1:9: connect: connection refused")
                 .event(7, "Killing", "Container main failed liveness probe, will be restarted");
         var found = scene.broken("redundancyTime");
 
@@ -397,6 +397,49 @@ class OutageCausesTest {
         scene.successor("web", "a").starts(0.2, 25);
         scene.pod("web-2").restarts(3, 137, "OOMKilled").is(24, PodStep.READY);
         cause(scene.failing(3, 24, REFUSED).outage(), "out-of-memory", "web").patches("'400Mi'");
+    }
+
+    @Test
+    void aBacklogWouldFillAHigherLimitToo() {
+        scene.workload("web", 1, container("resources: {limits: {memory: 100Mi}}"))
+                .workload("db", 1)
+                .pod("db-1")
+                .killed();
+        scene.successor("db", "a").starts(0.2, 25);
+        scene.pod("web-1").restarts(3, 137, "OOMKilled").is(24, PodStep.READY);
+        var found = scene.failing(3, 24, REFUSED).outage();
+
+        cause(found, "out-of-memory", "web");
+        assertThat(found.fix()).isEmpty();
+    }
+
+    @Test
+    void aSelectorIsNotBlamedForARenamedPort() {
+        scene.workload("web", 1)
+                .object(
+                        "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}}")
+                .hits("web-1")
+                .pod("web-1")
+                .stops(2.1, 3, 0);
+        scene.successor("web", "b").unselected().starts(0.1, 2);
+        var found = scene.failing(2.2, 60, REFUSED).outage();
+
+        cause(found, "service-misses-pods", "or a port with the name http");
+        assertThat(found.fix()).isEmpty();
+    }
+
+    @Test
+    void aSecondPodWouldSplitWritesThatAreNotReadBack() {
+        scene.workload("web", 1).pod("web-1").killed();
+        scene.successor("web", "a").starts(0.2, 20);
+        cause(scene.writingUnchecked().failing(0.1, 20, REFUSED).outage(), "single-replica", "web")
+                .advises();
+    }
+
+    @Test
+    void aRolloutsProbeIsNotBlamedForAJobInTheService() {
+        scene.workload("web", 2).stranger("web", "Job/migrate").starts(0.1, 1);
+        cause(rolls("web", 1, 0).failing(1.1, 20, REFUSED).outage(), "service-selects-other-pods", "the pod stranger");
     }
 
     @Test

@@ -103,6 +103,10 @@ final class RoutingRivals {
             scene.successor("web", "a").starts(0.2, 20);
             return scene.failing(0.1, 20, REFUSED).outage();
         });
+        rivals.add("service-selects-other-pods", "failures that began before those pods joined", (scene, rival) -> {
+            scene.workload("web", 2).stranger("web", "Job/migrate").starts(0.1, rival ? 9 : 1);
+            return scene.failing(1.2, 50, REFUSED).broken("errorRate");
+        });
         rivals.add("service-misses-pods", "a role label that is set late", (scene, rival) -> {
             scene.workload("web", 1).hits("web-1").pod("web-1").stops(2.1, 3, 0);
             scene.successor("web", rival ? "a" : "b").unselected().starts(0.1, 2);

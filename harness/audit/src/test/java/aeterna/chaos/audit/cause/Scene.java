@@ -54,6 +54,7 @@ final class Scene {
     private final Set<String> hitNodes = new TreeSet<>();
     private final List<Undo> undo = new ArrayList<>();
     private Op.Kind kind = Op.Kind.READ;
+    private boolean unchecked;
 
     static long at(double seconds) {
         return (long) ((100 + seconds) * Spans.SECOND);
@@ -143,6 +144,13 @@ final class Scene {
         return pod.on("node-6");
     }
 
+    /** A new pod of another owner, which the workload's Service selects too. */
+    ScenePod stranger(String workload, String owner) {
+        var pod = new ScenePod(workload, "stranger", owner, "");
+        pods.put(pod.name, pod);
+        return pod.on("node-6");
+    }
+
     /** The pod that was added last. */
     ScenePod latest() {
         return List.copyOf(pods.values()).get(pods.size() - 1);
@@ -182,6 +190,11 @@ final class Scene {
     Scene failsInFlight(double sent, double ended) {
         return add(new Op(
                 CLIENT, kind, Op.Connection.NEW, at(sent), at(sent), at(ended), Op.Outcome.FAIL, "", "reset", "", 0));
+    }
+
+    Scene writingUnchecked() {
+        unchecked = true;
+        return this;
     }
 
     Scene writing() {
@@ -228,7 +241,8 @@ final class Scene {
                         Optional.empty(),
                         null,
                         null,
-                        false)));
+                        false,
+                        unchecked)));
         all.add(new Entry.Injecting(at(0), new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo)));
         all.add(new Entry.PhaseBegan(at(END), Phase.READ_BACK));
         all.addAll(ops());

@@ -55,15 +55,6 @@ public record ContainerProbe(Yaml container, Yaml written) {
         return written.textAt("httpGet", "path").orElse("");
     }
 
-    /** The port to which it connects; empty for a command, and for a port's name. */
-    public Optional<Integer> portNumber() {
-        return Stream.of("httpGet", "tcpSocket", "grpc")
-                .flatMap(handler -> written.textAt(handler, "port").stream())
-                .filter(port -> port.matches("\\d{1,5}"))
-                .map(Integer::valueOf)
-                .findFirst();
-    }
-
     /** The command that is run, as one line; empty for other probes. */
     public String command() {
         return String.join(" ", written.textListAt("exec", "command"));
