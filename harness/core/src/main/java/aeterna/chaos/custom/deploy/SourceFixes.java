@@ -28,7 +28,7 @@ public final class SourceFixes {
         sources = List.of(only);
     }
 
-    /** @param others the stack's objects that come from none of the sources */
+    /** Applies the rules to the sources' objects, and to the others of the stack. */
     public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> others) {
         sources.stream().filter(RenderedSource::isChart).forEach(this::findTemplates);
         var withoutLine = new HashMap<String, String>();
