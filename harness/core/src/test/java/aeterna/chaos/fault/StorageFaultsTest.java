@@ -108,7 +108,7 @@ class StorageFaultsTest {
     }
 
     @Test
-    void theWitnessNamesTheStorageThatAPowerCutSpares() throws Exception {
+    void onlyTheHistoryNamesTheStorageThatAPowerCutSpares() throws Exception {
         world.disks.withoutVolume.add("node-1");
         mount("app-2", "/scratch", Optional.empty());
         var cut = prepare(PowerCut.of(targets.zone("zone-a")));
@@ -116,7 +116,8 @@ class StorageFaultsTest {
         cut.inject(new FakeTime());
 
         assertThat(cut.witness().look().seen()).isEqualTo(Extent.LANDED);
-        assertThat(cut.witness().look().what()).endsWith("mounts: aeterna/app-2:/scratch, aeterna/app-1:/data");
+        assertThat(cut.planned().sparedMounts()).containsExactly("aeterna/app-2:/scratch", "aeterna/app-1:/data");
+        assertThat(cut.witness().look().what()).doesNotContain("app-1", "app-2");
     }
 
     @Test

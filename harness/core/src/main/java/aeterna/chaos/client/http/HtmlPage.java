@@ -14,21 +14,22 @@ final class HtmlPage {
     private static final Pattern START = Pattern.compile("(?i)[\\s\\uFEFF]*+<(!doctype html|html|head|body)\\b");
     private static final Pattern TITLE = Pattern.compile("(?i)<title\\b[^<>]*+>([^<]++)<");
     private static final Pattern HEADING = Pattern.compile("(?i)<h1\\b[^<>]*+>([^<]++)<");
+    private static final Pattern TEXT = Pattern.compile("(?i)<(?!style|script)[^<>]*+>\\s*+([^<]++)");
 
     private HtmlPage() {}
 
-    /** The page's title, or else its first heading; empty if the body is not HTML. */
+    /** The page's title, or else its first heading or text; empty if the body is not HTML. */
     static Optional<String> summary(String body) {
         if (!START.matcher(body).lookingAt()) {
             return Optional.empty();
         }
         var start = StringUtils.left(body, SEARCHED);
-        return Stream.of(TITLE, HEADING)
+        return Stream.of(TITLE, HEADING, TEXT)
                 .map(element -> element.matcher(start))
                 .filter(Matcher::find)
                 .map(found -> StringUtils.normalizeSpace(found.group(1)))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
-                .or(() -> Optional.of("(an HTML page without a title)"));
+                .or(() -> Optional.of("(an HTML page without text)"));
     }
 }

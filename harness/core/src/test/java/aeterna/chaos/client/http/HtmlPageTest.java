@@ -11,7 +11,8 @@ class HtmlPageTest {
         <html> <head><title>502  Bad Gateway</title></head> <body><h1>nginx</h1> | Bad Gateway
         <!DOCTYPE html><style>p {}</style><TITLE lang=en>Maintenance</TITLE>     | Maintenance
         <html><title> </title><body><h1>Service Unavailable</h1>                 | Service Unavailable
-        <html><body><p>Sorry                                                     | (an HTML page without a title)
+        <html> <style>p {}</style><body><p>Sorry                                 | Sorry
+        <html><script>start()</script></html>                                    | (an HTML page without text)
         <Error><title>NoSuchKey</title></Error>                                  | <Error><title>NoSuchKey</title></Error>
         """)
     void anErrorQuotesThePagesTitle(String body, String quoted) {

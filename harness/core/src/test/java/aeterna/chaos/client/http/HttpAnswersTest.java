@@ -108,16 +108,16 @@ class HttpAnswersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"<html>Back soon</html>", "maintenance"})
+    @ValueSource(strings = {"<html>Back soon</html>", "Back soon"})
     void aMaintenancePageFailsReadsAndTheReadBack(String page) {
         keyValueStore("${value}");
         shop.answer = key -> page;
         shop.status = key -> 200;
 
-        assertThat(read(OURS)).isEqualTo(Reply.fail("no record in HTTP 200 " + page));
-        assertThatThrownBy(() -> endpoint.storedKeys(PREFIX)).hasMessageContaining(page);
+        assertThat(read(OURS)).isEqualTo(Reply.fail("no record in HTTP 200 Back soon"));
+        assertThatThrownBy(() -> endpoint.storedKeys(PREFIX)).hasMessageContaining("Back soon");
         assertThatThrownBy(() -> endpoint.lookup().orElseThrow().find(List.of(OURS)))
-                .hasMessageContaining(page);
+                .hasMessageContaining("Back soon");
     }
 
     @Test
