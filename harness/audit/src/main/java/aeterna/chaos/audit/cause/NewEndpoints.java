@@ -82,7 +82,7 @@ record NewEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                 .orAdvising(ReadinessRules.NO_READINESS));
     }
 
-    /** While an endpoint did not listen on the Service's port. That lasted until the failures ended, unless it was seen to listen earlier. */
+    /** While an endpoint did not listen on the Service's port: until the failures ended, unless it was seen to listen earlier. */
     private Spans portClosed() {
         return Spans.union(workload.pods().stream().flatMap(pod -> {
             var routed = hop.routedTo(pod).and(failure.span());

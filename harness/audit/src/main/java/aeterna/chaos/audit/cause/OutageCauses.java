@@ -244,7 +244,7 @@ final class OutageCauses {
                         .map(caller -> notRecovered(caller, hop)));
     }
 
-    /** Whether a pod of the caller had not even connected to the endpoints, which all listened. Otherwise they may be the ones that fail. */
+    /** Whether a pod of the caller had not connected to the endpoints, which all listened. Otherwise they may be what fails. */
     private boolean staysAway(PodSet caller, Hop hop, Spans recovered) {
         var failing = recovered.and(failure.span()).since(recovered.start() + Facts.BLUR);
         var unfinished = failure.open() || failure.to() > facts.end - Facts.BLUR;

@@ -192,7 +192,8 @@ record Scheduling(Facts facts, PodSet workload) {
                             .fixedBy(new Fixes(facts)
                                     .ofPod(
                                             workload,
-                                            "Remove the podAffinity, and spread the pods over nodes and zones with topologySpreadConstraints.",
+                                            "Remove the podAffinity, and spread the pods over nodes and zones"
+                                                    + " with topologySpreadConstraints.",
                                             "affinity: {podAffinity: null}, " + spread())));
         }
         var missed = facts.audit(workload, "spread-misses-itself").map(PlacedIssue::place);

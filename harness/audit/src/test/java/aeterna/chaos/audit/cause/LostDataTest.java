@@ -44,7 +44,7 @@ class LostDataTest {
 
     @Test
     void aCopyOutsideTheClaimIsNoCause() {
-        var scene = replaced("/tmp/spool", MOUNT, CLAIM);
+        var scene = replaced("/cache/spool", MOUNT, CLAIM);
         scene.latest().storesKeysIn("/data");
         noCause(scene.lost(-5, 0));
     }

@@ -416,8 +416,8 @@ class OutageCausesTest {
     @Test
     void aSelectorIsNotBlamedForARenamedPort() {
         scene.workload("web", 1)
-                .object(
-                        "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}}")
+                .object("{apiVersion: v1, kind: Service, metadata: {name: web},"
+                        + " spec: {selector: {app: web}, ports: [{port: 80, targetPort: http}]}}")
                 .hits("web-1")
                 .pod("web-1")
                 .stops(2.1, 3, 0);

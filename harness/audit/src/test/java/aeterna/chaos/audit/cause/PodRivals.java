@@ -220,7 +220,7 @@ final class PodRivals {
             scene.workload("web", 1, LostDataTest.CLAIM, LostDataTest.MOUNT).hits("web-1");
             scene.object("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},"
                     + " spec: {accessModes: [ReadWriteOnce]}}");
-            scene.pod("web-1").locks(rival ? "/tmp/own.lock" : "/data/lock");
+            scene.pod("web-1").locks(rival ? "/run/own.lock" : "/data/lock");
             scene.successor("web", "b")
                     .is(0.2, PodStep.UNREADY)
                     .restarts(2, 1, "Error")

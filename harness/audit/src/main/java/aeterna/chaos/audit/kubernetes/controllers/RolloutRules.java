@@ -104,7 +104,8 @@ public final class RolloutRules {
             "recreated-for-update",
             Severity.WARNING,
             "Every rollout is an outage until the first new pod is ready.",
-            "Set spec.strategy.type to RollingUpdate, unless two versions must never run together. New pods then start before old pods stop.",
+            "Set spec.strategy.type to RollingUpdate, unless two versions must never run together."
+                    + " New pods then start before old pods stop.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#recreate-deployment",
             "RollingUpdateScenario",
             WorkloadCheck.of(RolloutRules::recreateStrategy));
