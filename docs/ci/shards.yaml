@@ -1,4 +1,4 @@
-# Splits a stack's experiments between two runners. Require the job `merge`: it fails if a shard is missing. See ../ci.md.
+# Splits a stack's experiments between two runners. Require the job `merge`: it fails if a shard is missing. See ../guides/running.md.
 name: chaos-shards
 on:
   workflow_dispatch:
