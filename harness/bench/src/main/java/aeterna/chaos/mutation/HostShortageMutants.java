@@ -87,6 +87,10 @@ final class HostShortageMutants {
                         late(Reason.ENDED_BY_HEALING),
                         s -> s.holdFor(40).starvedByHost(0, 70, 1).store().refuses(untilRemoval())),
                 defect(
+                        "goes down later and until the removal on a starved host",
+                        late(Reason.ENDED_BY_HEALING),
+                        s -> s.holdFor(40).starvedByHost(0, 70, 0.9).store().refuses(after(5).and(untilRemoval()))),
+                defect(
                         "loses writes on a starved host",
                         LOST,
                         s -> s.starvedByHost(0, 40, 1).store().stores(0, between(1, 2))),

@@ -103,7 +103,7 @@ public final class UnstarvedHistory {
                 .toList();
         var ofFault = gaps.stream().filter(this::beganWithFault).reduce((earlier, later) -> later);
         var later = gaps.subList(ofFault.map(gap -> gaps.indexOf(gap) + 1).orElse(0), gaps.size());
-        if (causedByHost(later)) {
+        if (causedByHost(later) && later.stream().noneMatch(this::endedByRemoval)) {
             return ofFault.map(this::shortenedEnd).orElse(Long.MIN_VALUE);
         }
         return ended.test(outage) ? shortenedEnd(outage) : outage.to();
@@ -112,6 +112,17 @@ public final class UnstarvedHistory {
     private boolean beganWithFault(Outage outage) {
         return events.stream()
                 .anyMatch(event -> !event.removal() && outage.from() < event.at() + ONSET && event.at() < outage.to());
+    }
+
+    /** A gap that lasted a whole window and ended with the fault is the fault's, however busy the host was. */
+    private boolean endedByRemoval(Outage gap) {
+        return !gap.open()
+                && events.stream()
+                        .filter(FaultEvent::removal)
+                        .mapToLong(FaultEvent::at)
+                        .anyMatch(at -> gap.from() + window <= at
+                                && at - ONSET < gap.to()
+                                && gap.to() - starved(at, Math.max(at, gap.to())) < at + window);
     }
 
     /** Whether these gaps in service were mostly waiting, and none has a long rest. */
