@@ -19,8 +19,8 @@ public final class SpareCpu {
     /** The idle CPUs that a failover needs. */
     static final double NEEDED = 0.7;
 
-    /** What it needs if timers leave it little of the promised time. */
-    private static final double NEEDED_IN_A_HURRY = 1;
+    /** What it needs at the full rates, whose backlog competes with it. */
+    private static final double NEEDED_AT_FULL_RATE = 1;
 
     /** With fewer idle CPUs, the host does not even carry the load. */
     private static final double SATURATED = 0.1;
@@ -54,14 +54,14 @@ public final class SpareCpu {
     }
 
     /** The idle CPUs that a failover wants before rates of that percentage are halved. Only the first halving costs no time. */
-    static double wanted(int percent, boolean inAHurry) {
-        return inAHurry && percent == ExperimentConditions.FULL_RATE ? NEEDED_IN_A_HURRY : NEEDED;
+    static double wanted(int percent) {
+        return percent == ExperimentConditions.FULL_RATE ? NEEDED_AT_FULL_RATE : NEEDED;
     }
 
     /** Whether any failover would probably have had enough CPU at twice the rates of that attempt. True if that is unknown. */
     public static boolean allowsDoubling(History attempt) {
         var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
-        return loads.size() < LEAST_SAMPLES || idle(loads) >= wanted(2 * attempt.fittedPercent(), true) + DOUBLING;
+        return loads.size() < LEAST_SAMPLES || idle(loads) >= wanted(2 * attempt.fittedPercent()) + DOUBLING;
     }
 
     private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {

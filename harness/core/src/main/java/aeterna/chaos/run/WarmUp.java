@@ -6,7 +6,6 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
@@ -32,9 +31,6 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
 
     /** The same if the load is fixed and the shortage is new. Waiting costs less than the further attempts after a starved one. */
     private static final Duration PASSING_SHORTAGE = Duration.ofMinutes(2);
-
-    /** Timers that take this share of a limit leave a failover little time. */
-    private static final double TIGHT_FLOOR = 0.4;
 
     /** An overload has ended after this long without a report of it. */
     private static final Duration RESTED = Duration.ofSeconds(2);
@@ -78,16 +74,8 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
 
     /** The higher demand only lowers the load. It never makes a host count as overloaded. */
     private double wantedCpus() {
-        var floor = notes.history()
-                .first(Entry.FloorComputed.class)
-                .map(computed -> computed.floor().total())
-                .orElse(Duration.ZERO);
-        var tight = experiment.promises().stream()
-                .filter(Promise::limitsOutages)
-                .flatMap(promise -> promise.limit().stream())
-                .anyMatch(limit -> floor.compareTo(limit) < 0 && floor.toMillis() >= TIGHT_FLOOR * limit.toMillis());
         return load.mayFall()
-                ? SpareCpu.wanted(load.percent(), tight) + experiment.fault().hostCpus()
+                ? SpareCpu.wanted(load.percent()) + experiment.fault().hostCpus()
                 : SpareCpu.NEEDED;
     }
 

@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
@@ -128,7 +127,7 @@ class LoadFittingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.7, 100 100", "1.2, 100 50 50", "3, 100 50 25 25", "5, 100 50 25 25"})
+    @CsvSource({"0.4, 100 100", "0.7, 100 50 50", "1.2, 100 50 50", "3, 100 50 25 25", "5, 100 50 25 25"})
     void theRateFallsUntilAFailoverHasRoomAndThenStays(double cpus, String rates) {
         rig.repetition = Repetition.of(2, false);
         assertThat(run(cpus, same -> same).verdict()).isEqualTo(Verdict.HELD);
@@ -154,8 +153,8 @@ class LoadFittingTest {
     }
 
     @Test
-    void aTightFailoverDoesNotCostTheTimeOfTheLowestRate() {
-        run(1.4, usual -> usual.alsoPromise(Promises.servedAgainWithin(ofSeconds(15))));
+    void halfTheRatesNeedLessRoomThanTheFullOnes() {
+        run(1.4, same -> same);
         assertThat(rates()).isEqualTo("100 50");
     }
 
@@ -176,13 +175,6 @@ class LoadFittingTest {
     }
 
     @Test
-    void aFailoverWhoseTimersLeaveLittleTimeGetsMoreCpu() {
-        // The fault's timers take 6 s.
-        run(0.7, usual -> usual.alsoPromise(Promises.servedAgainWithin(ofSeconds(15))));
-        assertThat(rates()).isEqualTo("100 50");
-    }
-
-    @Test
     void aFixedLoadWaitsForANewShortageToPass() {
         rig.repetition = Repetition.of(2, false);
         rig.onStep = step -> {
@@ -190,7 +182,7 @@ class LoadFittingTest {
                 busyUntil = rig.time.nanos() + ofSeconds(60).toNanos();
             }
         };
-        run(0.7, same -> same);
+        run(0.4, same -> same);
         assertThat(release.get(1).injectedAt().orElseThrow()).isGreaterThan(busyUntil);
         assertThat(rates()).isEqualTo("100 100");
     }
