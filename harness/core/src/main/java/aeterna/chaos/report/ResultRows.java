@@ -159,7 +159,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                         .map(measure -> ", " + measure.text())
                         .orElse("")
                 + among.sparedBy(attempt)
-                        .map(component -> ". It does not count, because the fault spared the leader of " + component)
+                        .map(spared -> ". It does not count, because the fault spared " + spared)
                         .orElse("")
                 + ".";
     }

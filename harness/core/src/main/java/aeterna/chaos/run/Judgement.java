@@ -23,7 +23,27 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The verdicts of the promises and of the experiment. A BROKEN promise takes precedence over a VOID one.
+ * The verdicts of the promises and of the experiment.
+ *
+ * <p>The first of these rules that applies gives the experiment its verdict:
+ *
+ * <ol>
+ *   <li>BROKEN if a promise or an implicit check is BROKEN.
+ *   <li>VOID if the run was <i>voided</i>, for example by a failed witness, or if a step of its schedule was <i>missed</i>.
+ *   <li>VOID if a promise is VOID.
+ *   <li>VOID if no client reaches the fault's target.
+ *   <li>HELD.
+ * </ol>
+ *
+ * <p>Before that, the first of these rules that applies can turn a promise's own finding into VOID:
+ *
+ * <ol>
+ *   <li>In a voided run, only a safety violation stands.
+ *   <li>If the fault is <i>stuck</i>, such as a drain that never completes, only safety promises stand. The implicit check that
+ *       the fault completes is then BROKEN.
+ *   <li>After a missed step, a miss stands, but a kept promise proves nothing about the whole schedule.
+ *   <li>A miss is excused if the testbed's volumes or {@link CpuStarvation} explain it. A safety violation never is.
+ * </ol>
  *
  * @param notTested what a HELD verdict does not cover
  */
@@ -40,8 +60,6 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         var voided = history.first(Entry.Voided.class);
         var stuck = history.first(RunEvent.FaultStuck.class)
                 .map(fault -> new Entry.Voided(fault.at(), "the fault did not complete", Reason.STUCK));
-        // Violations by the steps before a missed step still count. A kept promise proves nothing about the full
-        // schedule.
         var missed = history.first(StepEvent.StepMissed.class)
                 .map(step -> new Entry.Voided(step.at(), step.because(), step.reason()));
         var starvation = CpuStarvation.of(history);
@@ -96,23 +114,23 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
             return finding;
         }
         var because = "not judged: " + why.because();
-        var unproven = finding.overLimit() || (finding.missed() && hadTimeToReact(finding, why, history))
+        var unproven = finding.overLimit() || (finding.missed() && hadTimeToReact(promise, finding, why, history))
                 ? finding.excusedBy(because + "; until then: ")
                 : Finding.of(promise, Verdict.VOID, because);
         return unproven.withReason(reason(why));
     }
 
-    /** A reaction to the fault, such as a promotion, is not missed unless the fault landed and the time for it passed. */
-    private static boolean hadTimeToReact(Finding finding, Entry.Voided why, History history) {
+    /** A reaction to the fault, such as a promotion or a pod's move, is not missed unless the fault landed and the time for it passed. */
+    private static boolean hadTimeToReact(Promise promise, Finding finding, Entry.Voided why, History history) {
         if (why.reason() == Reason.STUCK || history.injectedAt().isEmpty()) {
             return false;
         }
-        if (finding.reason() != Reason.NEVER_HAPPENED) {
-            return true;
-        }
-        var allowed = finding.limit().orElse(USUAL_REACTION);
-        return history.began(Phase.HOLD).isPresent()
-                && why.at() - history.injectedAt().orElseThrow() > allowed.toNanos();
+        var allowed = finding.reason() == Reason.NEVER_HAPPENED
+                ? finding.limit().orElse(USUAL_REACTION)
+                : promise.hold(history);
+        return allowed.isZero()
+                || (history.began(Phase.HOLD).isPresent()
+                        && why.at() - history.injectedAt().orElseThrow() > allowed.toNanos());
     }
 
     /** Clients that run in pods void a run without a reason code when their records are lost. */

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
@@ -18,11 +19,13 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.Series;
 import aeterna.chaos.report.ExperimentResult;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,6 +143,42 @@ class FurtherAttemptsTest {
         assertThat(ExperimentResult.of(series.histories().get(0)).rows())
                 .extracting(ExperimentResult.Row::text)
                 .contains("No CPU was idle for 30 s of an outage of 35.8 s.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, HELD", "false, VOID"})
+    void aRepeatedDrainCountsOnlyIfTheNodeHasItsPodsAgain(boolean podsAreBack, Verdict verdict) {
+        var trials =
+                new JudgedTrials("run", "Drain.node").as(new Trial(1, 1, 1)).starved();
+        trials.as(new Trial(1, 1, 2)).recovered(500).as(new Trial(1, 1, 3)).recovered(500);
+        var attempts = trials.histories().stream().map(attempt -> {
+            var first = attempt.began().setting().trial().attempt() == 1;
+            var node = first || podsAreBack ? "node-1" : "node-2";
+            var entries = new ArrayList<>(attempt.entries());
+            entries.add(1, new Entry.PodSeen(1, "shop/web-0", "a", 0, "StatefulSet/web", node, true, false));
+            entries.add(2, Histories.injecting(2));
+            return new History(entries);
+        });
+
+        assertThat(new Series(attempts.toList()).verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, false", "600, true"})
+    void anInterruptedDrainHasMissedAMoveOnlyIfItHadTheTime(int seconds, boolean missed) {
+        var end = ofSeconds(seconds).toNanos();
+        var history = new History(List.of(
+                Histories.began(),
+                new Entry.PodSeen(1, "shop/web-0", "a", 0, "StatefulSet/web", "node-1", true, false),
+                Histories.injecting(2),
+                new Entry.PhaseBegan(3, Phase.HOLD),
+                new Entry.PodSeen(4, "shop/web-0", "a", 0, "StatefulSet/web", "node-1", false, false),
+                new Entry.Voided(end, "interrupted", Reason.INTERRUPTED),
+                new Entry.Healed(end)));
+        var experiment =
+                rig.experiment().inject(rig.fault).promise(Promises.onlyTheseStayPending(List.of(), List.of("web")));
+
+        assertThat(Judgement.of(experiment, history).findings().get(0).missed()).isEqualTo(missed);
     }
 
     @Test

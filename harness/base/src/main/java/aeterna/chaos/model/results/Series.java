@@ -135,6 +135,15 @@ public record Series(List<History> histories) {
         return representative().judged().verdict();
     }
 
+    /** False if all its attempts belong to one trial. */
+    boolean hasSeveralTrials() {
+        return counted().stream()
+                        .map(history -> trial(history).number())
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
     /** The bounds on the failure rate that these trials support. */
     public TrialEvidence evidence() {
         var verdicts =

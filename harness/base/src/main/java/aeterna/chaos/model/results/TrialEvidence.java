@@ -41,8 +41,9 @@ public record TrialEvidence(int kept, int broken, int counted) {
     /** One sentence for a whole run, with the bound for each count that occurs; empty unless an experiment had several trials. */
     public static Optional<String> sentence(List<Series> run) {
         return run.stream()
+                .filter(Series::hasSeveralTrials)
                 .map(Series::evidence)
-                .filter(evidence -> evidence.counted > 1 && evidence.judged())
+                .filter(TrialEvidence::judged)
                 .map(evidence -> evidence.bound() + " if " + evidence.count()
                         + (evidence.kept == 0 && evidence.broken < evidence.counted
                                 ? " with " + evidence.broken + " BROKEN"
