@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Printed;
@@ -204,6 +205,50 @@ class RequirementsTest {
                         .worst())
                 .isEqualTo(new WorstTime("Db.b", "recoveryTime", "HELD", 4_000L, 5_000, List.of()));
         assertThat(failover(a, never).worst().measuredMs()).isNull();
+    }
+
+    @Test
+    void aRequirementThatIsNotKeptShowsWhatBrokeInsteadOfAKeptTime() {
+        var a = trials("Db.a");
+        var report = report(all(a.trial(a.recovery(1_410), JudgedTrials.dataLoss(Verdict.BROKEN))));
+
+        assertThat(RequirementResult.of(report).get(0).broken().promise()).isEqualTo("noDataLoss");
+        assertThat(MarkdownSummary.of(report))
+                .contains("| broke noDataLoss<br>")
+                .doesNotContain("1.41 s (limit");
+    }
+
+    @Test
+    void scatteredErrorsAreNotShownAsATime() {
+        var a = trials("Db.a");
+        var report = report(all(a.trial(a.recovery(131_000).withReason(Reason.ERRORS))));
+
+        assertThat(MarkdownSummary.of(report)).contains("| broke recoveryTime<br>");
+        assertThat(failover(trials("Db.a").recovered(131_000)).broken()).isNull();
+    }
+
+    @Test
+    void theTopNamesTheRelease() throws IOException {
+        var release = report(all(trials("Db.a").release("0.8.0").recovered(1)));
+        var custom = trials("shop.kill").customStack("shop").image("shop:7", "sha256:1");
+
+        assertThat(List.of(MarkdownSummary.of(release), Page.of(release)))
+                .allSatisfy(text -> assertThat(text).containsSubsequence("Release", "Aeterna 0.8.0", "Failover"));
+        assertThat(new RunSubject(all(custom.recovered(1))).release()).isEqualTo("shop with shop:7");
+        assertThat(new RunSubject(all(trials("Db.a").release("").recovered(1))).release())
+                .isEqualTo("no Aeterna release");
+    }
+
+    @Test
+    void theLoadIsThatOfTheAttemptsWithAFault() {
+        var client = FakeService.client("w", Duration.ofMillis(100));
+        var slow = FakeService.client("r", Duration.ofMillis(500));
+        var one = new Histories().client(client).act(1_000).history();
+        var two = new Histories().client(client).client(slow).act(1_000).history();
+        var unhit = new Histories().client(slow).history();
+
+        assertThat(new RunSubject(List.of(one, two, unhit)).load()).contains("10 to 12 requests a second");
+        assertThat(new RunSubject(List.of(unhit)).load()).isEmpty();
     }
 
     @Test

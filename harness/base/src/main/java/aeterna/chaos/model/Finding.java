@@ -220,6 +220,12 @@ public record Finding(
         return measured.isPresent() && limit.isPresent() && measured.get().compareTo(limit.get()) > 0;
     }
 
+    /** Whether its time spans failed requests among served ones, and so is not the length of an outage. */
+    @API(status = INTERNAL)
+    public boolean intermittent() {
+        return overLimit() && (reason == Reason.ERRORS || reason == Reason.RELAPSED);
+    }
+
     /** Whether the promise was missed, even if the miss is excused. */
     @API(status = INTERNAL)
     public boolean missed() {

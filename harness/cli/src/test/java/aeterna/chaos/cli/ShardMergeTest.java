@@ -173,7 +173,7 @@ class ShardMergeTest {
         assertThat(chaos("report", reports())).isZero();
 
         assertThat(merged().markdown()).hasContent(markdown);
-        assertThat(markdown).contains("Regression: B.b");
+        assertThat(markdown).contains("Failed: B.b");
         assertThat(List.of(printed, said()))
                 .allSatisfy(text -> assertThat(text).contains("Gate FAILED", "3 s became 20 s"));
         assertThat(List.of(markdown, Files.readString(merged().page()), Files.readString(merged().summary())))

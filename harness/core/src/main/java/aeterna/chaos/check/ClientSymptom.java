@@ -18,6 +18,16 @@ final class ClientSymptom {
 
     /** The operation and its most common error, with the share of requests if some were served. */
     static String of(History history, Outage outage) {
+        return describe(history, outage, "", "");
+    }
+
+    /** The same with the outage's length. A few errors far apart must not read like one long outage. */
+    static String withLength(History history, Outage outage) {
+        var length = Words.of(outage.measured());
+        return describe(history, outage, " for " + length, ", spread over " + length);
+    }
+
+    private static String describe(History history, Outage outage, String ifAllFailed, String ifSomeFailed) {
         var requests = Outages.each(history).stream()
                 .filter(each -> each.client().name().equals(outage.client()))
                 .findFirst()
@@ -29,7 +39,8 @@ final class ClientSymptom {
                 .size();
         // The request that ends an outage is among them.
         var partial = !bad.isEmpty() && bad.size() + 1 < 0.9 * all;
-        return of(requests.client(), bad) + (partial ? " in " + bad.size() + " of " + all + " requests" : "");
+        return of(requests.client(), bad)
+                + (partial ? " in " + bad.size() + " of " + all + " requests" + ifSomeFailed : ifAllFailed);
     }
 
     /** The operation and the most common error of these requests. Shedding follows from other errors, so it is left out. */

@@ -7,7 +7,6 @@ import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.Words;
 import java.util.Optional;
 
 /**
@@ -41,8 +40,8 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
                 .flatMap(served -> served.unfinished().stream())
                 .map(ServedTime.Unserved::outage)
                 .findFirst()
-                .map(outage -> ClientSymptom.of(history, outage) + " for " + Words.of(outage.measured())
-                        + ", and had not recovered when the clients stopped");
+                .map(outage ->
+                        ClientSymptom.withLength(history, outage) + ", and had not recovered when the clients stopped");
     }
 
     /** After a relapse, one passing check is not enough: a pod in a crash loop is briefly Ready. */

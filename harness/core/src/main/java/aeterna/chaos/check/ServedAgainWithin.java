@@ -120,8 +120,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                                 this,
                                 Verdict.BROKEN,
                                 measured,
-                                ClientSymptom.of(history, outage) + " for " + Words.of(measured) + " (limit "
-                                        + Words.of(within) + ")")
+                                ClientSymptom.withLength(history, outage) + " (limit " + Words.of(within) + ")")
                         .with(missed(history, worst))
                 : Finding.of(this, worst.verdict(), measured, because(history, worst));
         var stated = finding.asStandalone();

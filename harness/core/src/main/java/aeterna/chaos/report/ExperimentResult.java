@@ -164,7 +164,7 @@ public record ExperimentResult(
     }
 
     /** A label says what should be true, so it must not read like a fact. */
-    private static String symptom(Finding finding) {
+    static String symptom(Finding finding) {
         return finding.standalone() ? finding.because() : "promise '" + finding.label() + "': " + finding.because();
     }
 

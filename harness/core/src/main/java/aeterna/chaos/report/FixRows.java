@@ -103,7 +103,7 @@ public record FixRows(FixTrial trial) {
         var result = ExperimentResult.of(repeat);
         var lines = new ArrayList<>(List.of(result.summary()));
         result.explanation().cause().ifPresent(cause -> lines.add("Cause: " + Words.sentence(cause.text())));
-        VerdictConditions.limits(repeat).forEach(limit -> lines.add(Words.sentence(limit)));
+        VerdictConditions.notesWithoutTimers(repeat).forEach(note -> lines.add(Words.sentence(note)));
         if (result.verdict() == Verdict.HELD
                 && trial.broken().all(Finding.class).anyMatch(finding -> finding.reason() == Reason.OLD_DATA_LOST)) {
             lines.add(

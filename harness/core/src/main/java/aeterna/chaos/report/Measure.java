@@ -44,7 +44,8 @@ public record Measure(String text, boolean missed, double share) {
                 : Words.of(rounded);
         var open = finding.reason() == Reason.NEVER_RECOVERED ? "over " : "";
         return Optional.of(new Measure(
-                name(finding.id()) + " " + open + shown + " of " + Words.of(limit),
+                name(finding.id()) + " " + open + shown + " of " + Words.of(limit)
+                        + (finding.intermittent() ? " (intermittent)" : ""),
                 finding.overLimit(),
                 (double) measured.toNanos() / Math.max(1, limit.toNanos())));
     }

@@ -45,14 +45,14 @@ public record ReportContext(
     /**
      * The gate's result.
      *
-     * @param details its regressions, the evidence that it lacks, and what it did not compare
+     * @param details its failures, the evidence that it lacks, and what it did not compare
      * @param times each compared time, with the slowdown that the trials could have missed
      */
     public record GateSummary(int exitCode, String text, List<String> details, List<String> times) {
         /** The lines that a report shows of that result. */
         public static GateSummary of(GateResult result) {
             var details = Stream.of(
-                    result.worse().stream().map(line -> "Regression: " + line),
+                    result.worse().stream().map(line -> "Failed: " + line),
                     result.unproven().stream().map(line -> "Unproven: " + line),
                     result.notCompared().stream().map(line -> "Not compared: " + line));
             return new GateSummary(

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *
  * @param accepted the expectation's reason, for each of {@code notKept} that is accepted
  * @param worst null if no time was measured
+ * @param broken null unless a promise broke in a way that no time describes
  * @param change null if nothing can be compared with the baseline
  */
 public record RequirementResult(
@@ -28,6 +29,7 @@ public record RequirementResult(
         Map<String, String> accepted,
         List<String> knownIssues,
         WorstTime worst,
+        BrokenPromise broken,
         BaselineChange change) {
     static final String KEPT = "kept";
     static final String KEPT_WHERE_RUN = "kept-where-run";
@@ -104,6 +106,7 @@ public record RequirementResult(
                         .map(ReportContext.OpenIssue::experiment)
                         .toList(),
                 WorstTime.of(experiments).orElse(null),
+                BrokenPromise.of(experiments).orElse(null),
                 BaselineChange.of(experiments, report.context().baseline()).orElse(null));
     }
 

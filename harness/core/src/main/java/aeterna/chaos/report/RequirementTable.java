@@ -17,7 +17,7 @@ public final class RequirementTable {
         this.report = report;
         results = RequirementResult.of(report);
         footnotes = results.stream()
-                .filter(result -> result.worst() != null)
+                .filter(result -> result.worst() != null && result.broken() == null)
                 .flatMap(result -> result.worst().notes().stream())
                 .distinct()
                 .toList();
@@ -50,12 +50,11 @@ public final class RequirementTable {
 
     public List<String> headings() {
         return List.of(
-                byPromise() ? "Promise" : "Requirement", "Result", "Experiments", "Worst time", "Since the baseline");
+                byPromise() ? "Promise" : "Requirement", "Result", "Experiments", "Worst result", "Since the baseline");
     }
 
     public List<TableCell> cells(RequirementResult result) {
-        return List.of(
-                new TableCell(result.title()), status(result), counts(result), worst(result.worst()), change(result));
+        return List.of(new TableCell(result.title()), status(result), counts(result), worst(result), change(result));
     }
 
     /** Each row as one line. */
@@ -67,9 +66,7 @@ public final class RequirementTable {
                                 .flatMap(TableCell::lines)
                                 .distinct()
                                 .collect(Collectors.joining(", "))
-                        + (result.worst() == null
-                                ? ""
-                                : "; worst time " + result.worst().text())
+                        + worstInLine(result)
                         + (result.change() == null
                                 ? ""
                                 : "; since the baseline: " + result.change().text()))
@@ -147,7 +144,19 @@ public final class RequirementTable {
                 + result.notProven().size();
     }
 
-    private TableCell worst(WorstTime time) {
+    private static String worstInLine(RequirementResult result) {
+        if (result.broken() != null) {
+            return "; broke " + result.broken().promise();
+        }
+        return result.worst() == null ? "" : "; worst time " + result.worst().text();
+    }
+
+    private TableCell worst(RequirementResult result) {
+        var broken = result.broken();
+        if (broken != null) {
+            return new TableCell("broke " + broken.promise(), broken.symptom(), broken.experiment());
+        }
+        var time = result.worst();
         if (time == null) {
             return new TableCell("-");
         }

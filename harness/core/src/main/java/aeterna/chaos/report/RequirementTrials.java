@@ -61,7 +61,7 @@ record RequirementTrials(StackRequirement requirement, Series series) {
                         || finding.reason() == Reason.NEVER_HAPPENED);
     }
 
-    private Stream<Finding> broken(History history) {
+    Stream<Finding> broken(History history) {
         return findings(history).filter(finding -> finding.verdict() == Verdict.BROKEN);
     }
 

@@ -46,7 +46,7 @@ public final class VerdictConditions {
     }
 
     /** The notes without the one about timers, which the console states among the run's conditions. */
-    public static List<String> limits(History history) {
+    public static List<String> notesWithoutTimers(History history) {
         var timers = timers(history).stream().toList();
         return notes(history).stream().filter(note -> !timers.contains(note)).toList();
     }

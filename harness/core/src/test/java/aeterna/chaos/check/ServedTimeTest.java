@@ -87,6 +87,20 @@ class ServedTimeTest {
     }
 
     @Test
+    void errorsAmongServedRequestsDoNotReadAsOneOutage() {
+        var histories = baseline();
+        IntStream.range(0, 20)
+                .map(n -> 100 + 25 * n)
+                .forEach(n -> histories.fail(n, n + 1).ok(n + 1, n + 25));
+
+        var finding = judge(histories.ok(600, 900));
+
+        assertThat(finding.intermittent()).isTrue();
+        assertThat(finding.because())
+                .matches("GET / failed with FAIL in 20 of \\d+ requests, spread over 47\\.\\d s .*");
+    }
+
+    @Test
     void theReasonLeadsWithTheMostCommonError() {
         var histories = baseline()
                 .ops(100, 120, Op.Outcome.UNKNOWN, Duration.ofMillis(3))

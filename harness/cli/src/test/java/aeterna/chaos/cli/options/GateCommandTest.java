@@ -91,7 +91,7 @@ class GateCommandTest {
     void whatGotWorseFailsEvenIfMoreIsMissing() {
         store("run-2", trials("run-2", "kill-pod", 29_000));
         assertThat(chaos("gate run-2")).isOne();
-        assertThat(said()).contains("REGRESSION    shop.kill-pod: recoveryTime: 3 s became 29 s");
+        assertThat(said()).contains("FAILED        shop.kill-pod: recoveryTime: 3 s became 29 s");
     }
 
     @Test

@@ -133,7 +133,9 @@ public final class ConsoleResults {
             tags.add(result.asExpected() ? "accepted" : "not as expected");
         }
         VerdictConditions.timersInBrief(history).ifPresent(tags::add);
-        var marks = VerdictConditions.limits(history).stream().map(this::mark).collect(Collectors.joining(" "));
+        var marks = VerdictConditions.notesWithoutTimers(history).stream()
+                .map(this::mark)
+                .collect(Collectors.joining(" "));
         if (!marks.isEmpty()) {
             tags.add("see " + marks);
         }

@@ -27,7 +27,7 @@ public record GateText(TextLayout layout) {
         add(lines, "  not compared", TextStyle.FAINT, result.notCompared());
         add(lines, "✓ proven", TextStyle.GOOD, proven);
         add(lines, "? UNPROVEN", TextStyle.WARNING, result.unproven());
-        add(lines, "✗ REGRESSION", TextStyle.BAD, result.worse());
+        add(lines, "✗ FAILED", TextStyle.BAD, result.worse());
         add(lines, "  Next", TextStyle.BOLD, nextStep.stream().toList());
         if (!lines.isEmpty()) {
             lines.add(0, layout.styled(TextStyle.BOLD, "Release gate"));

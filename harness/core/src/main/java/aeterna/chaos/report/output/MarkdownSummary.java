@@ -12,6 +12,7 @@ import aeterna.chaos.report.Measure;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.ReportContext;
 import aeterna.chaos.report.RequirementTable;
+import aeterna.chaos.report.RunSubject;
 import aeterna.chaos.report.VerdictConditions;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -42,6 +43,9 @@ public final class MarkdownSummary {
         var file = new MarkdownSummary();
         var gate = report.context().gate();
         file.paragraph("## " + escape(Headline.of(report)));
+        var subject = new RunSubject(report.histories());
+        file.paragraph("**Release:** " + escape(subject.release())
+                + subject.load().map(load -> "<br>**Load:** " + escape(load)).orElse(""));
         file.results(
                 "Unexpected results",
                 RESULT_BYTES,

@@ -129,7 +129,7 @@ record ClientsSection(Detail detail, Html page) {
                 .flatMap(finding -> finding.outages().stream())
                 .filter(outage -> outage.client().equals(client.name()))
                 .max(Comparator.comparing(outage -> outage.measured()));
-        return told.map(Timeline::words).orElse("none");
+        return told.map(outage -> Timeline.words(outage, history)).orElse("none");
     }
 
     private static String millis(long[] sorted, int percent) {

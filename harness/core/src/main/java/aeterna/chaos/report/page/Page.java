@@ -7,6 +7,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.results.TrialEvidence;
 import aeterna.chaos.report.Headline;
 import aeterna.chaos.report.Report;
+import aeterna.chaos.report.RunSubject;
 import aeterna.chaos.report.Summary;
 import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.report.VerdictConditions;
@@ -143,6 +144,9 @@ public final class Page {
         page.element("h1", "class=\"" + Headline.style(report) + "\"", Headline.of(report))
                 .raw("\n");
         page.raw("<dl class=\"facts\">");
+        var subject = new RunSubject(histories);
+        fact("Release", subject.release());
+        subject.load().ifPresent(load -> fact("Load", load));
         fact("Started", WALL_TIME.format(began.wallTime()));
         fact("Seed", String.valueOf(setting.seed()));
         report.merge().ifPresent(merge -> fact("Shards", String.valueOf(merge.count())));

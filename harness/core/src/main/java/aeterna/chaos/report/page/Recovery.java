@@ -37,7 +37,7 @@ record Recovery(Html page) {
             page.element(
                             "p",
                             "class=\"quiet\"",
-                            "The outage lasted " + Timeline.words(split.outage())
+                            "The outage lasted " + Timeline.words(split.outage(), history)
                                     + ". The stages include its measurement error. Timers account for at least "
                                     + Words.of(split.waited())
                                     + ". CPU starvation added " + Words.of(split.starved())

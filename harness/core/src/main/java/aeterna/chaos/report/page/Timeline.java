@@ -269,17 +269,22 @@ record Timeline(
                 seconds(outage.from() - zero),
                 seconds(outage.to() - zero),
                 finding.limit().map(limit -> seconds(limit.toNanos())).orElse(null),
-                words(outage),
+                words(outage, history),
                 outage.open(),
                 finding.verdict().toString())));
         return bars;
     }
 
-    /** Its length, such as {@code 3.2 s (±0.1 s)}. */
-    static String words(Outage outage) {
-        return outage.open()
+    /** Its length, such as {@code 3.2 s (±0.1 s)}, in the light of the findings that contain it. */
+    static String words(Outage outage, History history) {
+        var length = outage.open()
                 ? "at least " + Words.of(outage.measured())
                 : Words.of(outage.measured()) + " (±" + Words.of(outage.error()) + ")";
+        var intermittent = history.all(Finding.class)
+                .anyMatch(finding -> finding.intermittent()
+                        && finding.outages().contains(outage)
+                        && outage.measured().compareTo(finding.limit().orElseThrow()) > 0);
+        return intermittent ? length + ", with requests served in between" : length;
     }
 
     /** Three significant digits: no screen shows more. */
