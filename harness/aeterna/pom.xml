@@ -122,13 +122,6 @@
                     <include>requirements.yaml</include>
                 </includes>
             </resource>
-            <resource>
-                <directory>${checkout}/docs</directory>
-                <targetPath>aeterna/chaos/home/docs</targetPath>
-                <includes>
-                    <include>aeterna/requirements.md</include>
-                </includes>
-            </resource>
         </resources>
         <plugins>
             <plugin>

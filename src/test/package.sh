@@ -60,7 +60,7 @@ read -r number _ <"$package/version"
 jar=$(command -v jar) || jar=$JAVA_HOME/bin/jar
 for module in "$package"/lib/aeterna-chaos-*.jar; do "$jar" --list --file "$module"; done >"$scratch/classes"
 "$jar" --list --file "$package/lib/aeterna-chaos-core-$number.jar" >"$scratch/core"
-! grep -E '^aeterna/chaos/(aeterna|scenarios|home/(stack|scenarios|images/api|docs/aeterna))/' "$scratch/core" ||
+! grep -E '^aeterna/chaos/(aeterna|scenarios|home/(stack|scenarios|images/api))/' "$scratch/core" ||
   fail "the core contains files of Aeterna's stack"
 grep -q '^aeterna/chaos/cli/Main.class' "$scratch/classes" || fail "the library has no main class"
 grep -q '^aeterna/chaos/driver/' "$scratch/classes" || fail "the package has no drivers"

@@ -154,11 +154,11 @@ final class ListCommand implements Runnable {
     }
 
     private void scenarios() {
-        var page = HaRequirements.read(cliContext.home().resolve("docs/aeterna/requirements.md"));
+        var requirements = HaRequirements.load();
         var section = "";
         for (var scenario : Catalogue.onClassPath().classes()) {
             var sources = Catalogue.sources(scenario);
-            var about = page.named(sources.toArray(String[]::new)).stream()
+            var about = requirements.named(sources.toArray(String[]::new)).stream()
                     .findFirst()
                     .map(HaRequirements.HaRequirement::section)
                     .orElse("Other scenarios");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** The catalogue, held against what the page says and against what is expected of it. */
 class CatalogueTest {
     private final Catalogue catalogue = Catalogue.onClassPath();
-    private final HaRequirements page = HaRequirements.read(Path.of("docs/aeterna/requirements.md"));
+    private final RequirementsPage page = RequirementsPage.read();
 
     private Set<String> tested() {
         var tested = new TreeSet<String>();
@@ -36,6 +36,12 @@ class CatalogueTest {
                 .allSatisfy(scenario -> assertThat(Catalogue.sources(scenario))
                         .as(scenario.getSimpleName())
                         .isNotEmpty());
+    }
+
+    @Test
+    void theManualHasTheRequirementsThatReportsQuote() {
+        assertThat(HaRequirements.load().all())
+                .containsExactlyElementsOf(page.lines().values());
     }
 
     @Test

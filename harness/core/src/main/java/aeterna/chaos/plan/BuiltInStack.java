@@ -35,7 +35,7 @@ public interface BuiltInStack {
     RequirementsFile requirements(Path home);
 
     /** The texts of the requirements that a scenario's {@code @FromPage} lists by number. */
-    List<String> requirementTexts(Path home, String... numbers);
+    List<String> requirementTexts(String... numbers);
 
     /** The recipe that builds an upstream image from source, given the image's reference or the URL of its operator's manifest. */
     Optional<String> recipeFor(Path home, String upstream);

@@ -123,7 +123,7 @@ public final class RunRecord {
                 stack.profile().name(),
                 stack.flavours(),
                 expectation(scenario),
-                Stacks.requirementTexts(request.home(), sources),
+                Stacks.requirementTexts(sources),
                 stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
                 conditions,
                 SuggestedCommands.ofProcess(request.commandOptions()).options(),

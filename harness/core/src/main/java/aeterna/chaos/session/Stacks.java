@@ -70,14 +70,14 @@ public final class Stacks {
     }
 
     /** The texts of the requirements that a scenario lists by number. */
-    static List<String> requirementTexts(Path home, String... numbers) {
+    static List<String> requirementTexts(String... numbers) {
         return numbers.length == 0
                 ? List.of()
                 : builtIn()
                         .orElseThrow(() -> new Problem(
                                 "@FromPage refers to the requirements of the built-in stack, but the class path has none",
                                 "Remove @FromPage from the scenario."))
-                        .requirementTexts(home, numbers);
+                        .requirementTexts(numbers);
     }
 
     /** The error for a scenario that asks for another type of stack than the run tests. */

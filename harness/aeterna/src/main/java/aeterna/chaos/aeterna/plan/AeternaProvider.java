@@ -67,8 +67,8 @@ public final class AeternaProvider implements BuiltInStack {
     }
 
     @Override
-    public List<String> requirementTexts(Path home, String... numbers) {
-        return HaRequirements.read(home.resolve("docs/aeterna/requirements.md")).named(numbers).stream()
+    public List<String> requirementTexts(String... numbers) {
+        return HaRequirements.load().named(numbers).stream()
                 .map(Object::toString)
                 .toList();
     }

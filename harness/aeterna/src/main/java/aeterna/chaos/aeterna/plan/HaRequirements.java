@@ -1,27 +1,20 @@
 package aeterna.chaos.aeterna.plan;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Aeterna's HA requirements as {@code docs/aeterna/requirements.md} numbers them, and the reasons why some have no scenario.
+ * Aeterna's HA requirements, with the numbers by which scenarios refer to them.
  *
- * @param lines by number, in document order
- * @param untested reasons by number
+ * @param all in document order
  */
-public record HaRequirements(Map<String, HaRequirement> lines, Map<String, String> untested) {
-    private static final Pattern NUMBER = Pattern.compile("\\d+\\.\\d+");
-    /** The heading of the table that gives reasons. */
-    private static final String UNTESTED = "Tested by no scenario";
-    /** The heading of the table whose rows refer to the others. */
-    private static final String CHECKLIST = "Checklist";
+public record HaRequirements(List<HaRequirement> all) {
+    private static final String RESOURCE = "ha-requirements.yaml";
 
     /**
      * One requirement.
@@ -37,58 +30,18 @@ public record HaRequirements(Map<String, HaRequirement> lines, Map<String, Strin
         }
     }
 
-    /**
-     * Reads the file.
-     *
-     * @throws Problem when it cannot be read, or has no line of that form
-     */
-    public static HaRequirements read(Path file) {
-        try {
-            return of(Files.readAllLines(file));
+    public static HaRequirements load() {
+        try (var in = HaRequirements.class.getResourceAsStream(RESOURCE)) {
+            var entries = Yaml.parse(RESOURCE, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return new HaRequirements(entries.map().entrySet().stream()
+                    .map(entry -> new HaRequirement(
+                            entry.getKey(),
+                            entry.getValue().get("section").text(),
+                            entry.getValue().get("text").text()))
+                    .toList());
         } catch (IOException unreadable) {
-            throw new Problem(
-                    "cannot read Aeterna's HA requirements from " + file + ": " + unreadable.getMessage(),
-                    "Run the command from the project directory.",
-                    unreadable);
+            throw new UncheckedIOException(unreadable);
         }
-    }
-
-    static HaRequirements of(List<String> text) {
-        var requirements = new LinkedHashMap<String, HaRequirement>();
-        var untested = new LinkedHashMap<String, String>();
-        var heading = "";
-        for (var row : text) {
-            if (row.startsWith("## ")) {
-                heading = row.substring(3).strip();
-            }
-            var cells = cells(row);
-            if (cells.size() < 3 || !NUMBER.matcher(cells.get(0)).matches()) {
-                continue;
-            }
-            var number = cells.get(0);
-            if (heading.equals(UNTESTED)) {
-                untested.put(number, cells.get(2));
-            } else if (heading.equals(CHECKLIST)) {
-                requirements.put(number, new HaRequirement(number, CHECKLIST, cells.get(1)));
-                if (NUMBER.matcher(cells.get(2)).find()) {
-                    untested.put(number, "tested as " + cells.get(2));
-                }
-            } else {
-                requirements.put(number, new HaRequirement(number, cells.get(1), cells.get(2)));
-            }
-        }
-        if (requirements.isEmpty()) {
-            throw new Problem(
-                    "the list of Aeterna's HA requirements has no numbered entries",
-                    "Restore docs/aeterna/requirements.md.");
-        }
-        return new HaRequirements(requirements, untested);
-    }
-
-    private static List<String> cells(String row) {
-        return row.startsWith("|")
-                ? Stream.of(row.split("\\|", -1)).skip(1).map(String::strip).toList()
-                : List.of();
     }
 
     /**
@@ -98,15 +51,12 @@ public record HaRequirements(Map<String, HaRequirement> lines, Map<String, Strin
      */
     public List<HaRequirement> named(String... numbers) {
         return Stream.of(numbers)
-                .map(number -> {
-                    var requirement = lines.get(number);
-                    if (requirement == null) {
-                        throw new Problem(
+                .map(number -> all.stream()
+                        .filter(requirement -> requirement.number().equals(number))
+                        .findFirst()
+                        .orElseThrow(() -> new Problem(
                                 "Aeterna's HA requirements have no item " + number,
-                                "Use a number from docs/aeterna/requirements.md.");
-                    }
-                    return requirement;
-                })
+                                "Use a number from docs/aeterna/requirements.md.")))
                 .toList();
     }
 }
