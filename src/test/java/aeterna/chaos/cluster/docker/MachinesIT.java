@@ -131,7 +131,7 @@ class MachinesIT {
         testbed.machines().thaw(node);
         testbed.machines().powerOn(node);
         testbed.machines().reconnect(node);
-        assertThat(testbed.machines().all()).allMatch(Machine::whole);
+        assertThat(testbed.machines().all()).allMatch(Machine::available);
 
         testbed.machines().cutOff(node);
         testbed.machines().cutOff(node);
@@ -141,7 +141,7 @@ class MachinesIT {
                 .extracting(Machine::node)
                 .containsExactly("node-2");
         assertThat(Healing.of(testbed.machines()).heal()).isEmpty();
-        assertThat(testbed.machines().all()).allMatch(Machine::whole);
+        assertThat(testbed.machines().all()).allMatch(Machine::available);
         assertThat(Timekeeper.system()
                         .eventually(
                                 RETURNS,
@@ -158,7 +158,7 @@ class MachinesIT {
         assertThatThrownBy(() -> testbed.machines().powerOff(List.of("node-1", "node-17")))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("node-17");
-        assertThat(testbed.machines().all()).allMatch(Machine::whole);
+        assertThat(testbed.machines().all()).allMatch(Machine::available);
     }
 
     private void assertOnlyTheseLeave(Set<String> nodes) {
@@ -301,6 +301,6 @@ class MachinesIT {
 
         testbed.machines().powerOn(List.of("node-2"));
 
-        assertThat(testbed.machines().all()).allMatch(Machine::whole);
+        assertThat(testbed.machines().all()).allMatch(Machine::available);
     }
 }

@@ -181,7 +181,7 @@ public class AeternaStack extends ComponentStack {
         // The clients in the zones run in pods that are deployed with the API.
         if (seesZones && !having(Api.class).isEmpty()) {
             var asked = having(ReachedFromZones.class).stream()
-                    .flatMap(component -> component.askedFromZones().stream())
+                    .flatMap(component -> component.zoneClientServices().stream())
                     .toList();
             observers.add(new DuringZoneFaults(new ZoneClients(settings().testbed(), NAMESPACE, VANTAGE, asked, time)));
         }

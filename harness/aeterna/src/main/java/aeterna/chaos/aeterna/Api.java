@@ -221,7 +221,7 @@ public class Api extends ReplicatedComponent
     /** Reads a tenant that always exists. */
     @Override
     @API(status = INTERNAL)
-    public List<AskedService> askedFromZones() {
+    public List<AskedService> zoneClientServices() {
         return List.of(new AskedService(
                 "api read",
                 CONTROLLER,

@@ -140,7 +140,7 @@ public class Cache
 
     @Override
     @API(status = INTERNAL)
-    public List<AskedService> askedFromZones() {
+    public List<AskedService> zoneClientServices() {
         return List.of(new AskedService("cache ping", NAME, 6379, "PING\r\n", "+PONG"));
     }
 

@@ -54,7 +54,7 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
     /** Sends a GSSENCRequest, which needs no login and is answered with N. An SSLRequest would log a failed handshake each time. */
     @Override
     @API(status = INTERNAL)
-    public List<AskedService> askedFromZones() {
+    public List<AskedService> zoneClientServices() {
         return List.of(new AskedService("pooler answer", NAME, 5432, "\0\0\0\b\u0004\u00d2\u00160", "N"));
     }
 }

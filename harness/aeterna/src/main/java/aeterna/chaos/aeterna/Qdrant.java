@@ -147,7 +147,7 @@ public class Qdrant
 
     @Override
     @API(status = INTERNAL)
-    public List<AskedService> askedFromZones() {
+    public List<AskedService> zoneClientServices() {
         return List.of(
                 new AskedService("qdrant ready", CONTROLLER, 6333, ReachedFromZones.get("/readyz"), "HTTP/1.1 200"));
     }

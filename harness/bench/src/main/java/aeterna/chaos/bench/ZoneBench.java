@@ -148,7 +148,7 @@ public record ZoneBench(Testbed testbed, Journal journal, Timekeeper time, Strin
 
     private SortedSet<String> broken() {
         return testbed.machines().all().stream()
-                .filter(machine -> !machine.whole())
+                .filter(machine -> !machine.available())
                 .map(machine -> machine.node())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -68,7 +68,7 @@ public final class StatusChanges {
         for (Machine machine : snapshot.machines().current().orElse(List.of())) {
             var text = machine.power().name().toLowerCase(Locale.ROOT)
                     + (machine.network() == Machine.Network.CUT_OFF ? ", isolated" : "");
-            states.put("machine machine " + machine.node(), new SubjectState(text, "", machine.whole()));
+            states.put("machine machine " + machine.node(), new SubjectState(text, "", machine.available()));
         }
         for (NodeStatus node : snapshot.nodes().current().orElse(List.of())) {
             states.put("node " + node.name(), state(node.ready(), "Ready", "NotReady", node.reason()));

@@ -51,7 +51,9 @@ public final class Outages {
     private final Client client;
     private final List<Op> ops;
     private final Stalls stalls;
-    private final long prompt;
+    /** The longest response time that still counts as prompt. */
+    private final long promptLimit;
+
     private final long usual;
     /** The scheduled times of the requests, sorted. */
     private final long[] due;
@@ -84,9 +86,9 @@ public final class Outages {
                 .sorted()
                 .toArray();
         answers = ops.stream().filter(Op::ok).mapToLong(Op::ended).sorted().toArray();
-        this.prompt = Math.max(client.spacing().toNanos(), 4 * quantile(latencies, 0.5));
+        this.promptLimit = Math.max(client.spacing().toNanos(), 4 * quantile(latencies, 0.5));
         // A request that takes longer than nearly all in the baseline shows an outage long before its deadline.
-        this.usual = latencies.length == 0 ? prompt : Math.min(prompt, quantile(latencies, 0.99));
+        this.usual = latencies.length == 0 ? promptLimit : Math.min(promptLimit, quantile(latencies, 0.99));
         evidence = new RequestEvidence[ops.size()];
         bad = new boolean[ops.size()];
         classify();
@@ -109,7 +111,7 @@ public final class Outages {
             var unserved = evidence[i] == RequestEvidence.UNSERVED;
             hungUntil = unserved ? Math.max(hungUntil, op.ended()) : hungUntil;
             // The requests that join a pause later wait less, and belong to it.
-            blocked = unserved && (blocked || waitedBeyond(op, Math.max(BLOCKED, prompt)));
+            blocked = unserved && (blocked || waitedBeyond(op, Math.max(BLOCKED, promptLimit)));
             bad[i] = unserved && (blocked || !op.ok() || tooSlow(op));
         }
     }
@@ -255,7 +257,7 @@ public final class Outages {
 
     /** When it was evident that a request is bad: one that times out shows that long before its deadline. */
     long evident(Op op) {
-        return Math.min(op.ended(), op.sent() + prompt);
+        return Math.min(op.ended(), op.sent() + promptLimit);
     }
 
     /** The unbroken outages during the observation, in order: each ends with the first request that is served. */
@@ -360,7 +362,7 @@ public final class Outages {
             var held = stalls.within(op.scheduled() - client.deadline().toNanos(), op.scheduled());
             return held > 0 && !hung ? RequestEvidence.STALLED : RequestEvidence.UNSERVED;
         }
-        var prompt = !waitedBeyond(op, this.prompt);
+        var prompt = !waitedBeyond(op, promptLimit);
         if (op.ok() && !tooSlow(op) && (prompt || !(waitedInSilence(op, answers) || heldBack(op)))) {
             return RequestEvidence.SERVED;
         }

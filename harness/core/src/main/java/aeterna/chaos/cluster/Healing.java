@@ -32,7 +32,7 @@ public record Healing(Machines machines) {
         if (!cutOff.isEmpty()) {
             machines.reconnect(cutOff);
         }
-        return before.stream().filter(machine -> !machine.whole()).toList();
+        return before.stream().filter(machine -> !machine.available()).toList();
     }
 
     private static List<String> named(List<Machine> machines, Predicate<Machine> which) {

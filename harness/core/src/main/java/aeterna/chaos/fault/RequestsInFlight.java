@@ -102,7 +102,7 @@ record RequestsInFlight(PowerOffNode failure) implements HeldFault {
 
     private static List<Flow> toOtherNodes(Testbed testbed, Set<String> nodes, List<String> networks) {
         return testbed.machines().all().stream()
-                .filter(machine -> machine.whole() && !nodes.contains(machine.node()))
+                .filter(machine -> machine.available() && !nodes.contains(machine.node()))
                 .flatMap(machine -> networks.stream().map(network -> Flow.arriving(Place.of(machine.node()), network)))
                 .toList();
     }

@@ -30,7 +30,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
 
-/** One experiment in progress, with one method for each phase of {@link Runner#run}, in order. */
+/**
+ * One attempt at an experiment, with one method for each phase of {@link Runner#run}, in order.
+ *
+ * <p>It goes through these states:
+ *
+ * <ol>
+ *   <li><b>Before the fault.</b> Leftovers are removed, the stack is steady, and the clients warm up.
+ *   <li><b>Fault in place.</b> The rollback is in the journal, the witness verifies the fault, and the clients measure the outage.
+ *   <li><b>Fault removed.</b> The stack regains its redundancy, and the clients are observed until they stay served.
+ *   <li><b>Clients stopped.</b> The writes are read back, and the evidence is saved.
+ *   <li><b>Judged.</b> {@link Judgement} computes the verdict from the history alone.
+ * </ol>
+ *
+ * <p>A phase that fails or is interrupted <i>voids</i> the attempt. It then skips the phases that run {@link #unlessVoid}. Those that run
+ * {@link #always} still remove the fault and read the writes back, so that data loss is found in any case.
+ *
+ * <p>A run that judges {@linkplain #safetyOnly only safety} plays a schedule in the second state, and measures no recovery in the third.
+ */
 final class Run {
     /** The prefix of the VOID reason of a dry run. Released programs recognise it through {@link Runner#previewed}. */
     static final String DRY_RUN = "dry run, nothing was touched: ";
@@ -49,7 +66,7 @@ final class Run {
     private final Timekeeper time;
     private final RunContext runContext;
     private final StopConditions stops;
-    private final RunRecorder notes;
+    private final RunRecorder recorder;
     private final RunSteps steps;
     private final RunGuard guard;
     private final AbortConditions aborting;
@@ -63,7 +80,7 @@ final class Run {
 
     private final RunningClients clients;
     private final List<Observer.Watch> watches = new ArrayList<>();
-    private final WaitDiagnosis inquiry;
+    private final WaitDiagnosis waitDiagnosis;
     private final Progress progress;
     private long landedAt;
 
@@ -100,29 +117,30 @@ final class Run {
                 experiment.promises().stream().map(Promise::toString).toList(),
                 Entry.FORMAT,
                 experiment.judging()));
-        notes = new RunRecorder(recording, time);
+        recorder = new RunRecorder(recording, time);
         if (experiment.safetyOnly()) {
-            notes.ignoreTiming();
+            recorder.ignoreTiming();
         }
         aborting = testbed.disposable()
                 ? new AbortConditions(experiment.abortUnless(), time, RunGuard.INTERVAL)
                 : new AbortConditions(requiredByOthers(testbed), time, WATCH);
-        steps = new RunSteps(notes, time, progress, aborting, experiment.budget());
-        guard = new RunGuard(testbed, time, notes, steps);
-        steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, notes::record);
-        clients = new RunningClients(experiment, runContext.ledger(), time, notes, guard);
-        fault = new RunningFault(experiment, testbed, time, journal, notes, guard);
+        steps = new RunSteps(recorder, time, progress, aborting, experiment.budget());
+        guard = new RunGuard(testbed, time, recorder, steps);
+        steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, recorder::record);
+        clients = new RunningClients(experiment, runContext.ledger(), time, recorder, guard);
+        fault = new RunningFault(experiment, testbed, time, journal, recorder, guard);
         schedule = experiment.fault() instanceof SteppedFault stepped
-                ? Optional.of(new RunningSchedule(stepped, experiment, testbed, time, journal, notes, guard, clients))
+                ? Optional.of(
+                        new RunningSchedule(stepped, experiment, testbed, time, journal, recorder, guard, clients))
                 : Optional.empty();
         injection = schedule.isPresent() ? schedule.get() : fault;
-        early = new EarlyVerdict(experiment, runContext.setting().expected(), time, notes, progress);
-        inquiry = new WaitDiagnosis(runContext.unserved(), time, notes);
+        early = new EarlyVerdict(experiment, runContext.setting().expected(), time, recorder, progress);
+        waitDiagnosis = new WaitDiagnosis(runContext.unserved(), time, recorder);
     }
 
     /** The abort conditions for an existing cluster. They are polled less often, because the cluster is shared. */
     private List<SteadyCheck> requiredByOthers(Testbed testbed) {
-        var all = new ArrayList<>(stops.with(List.of(new UntargetedPodsCheck(testbed.cluster(), notes::history))));
+        var all = new ArrayList<>(stops.with(List.of(new UntargetedPodsCheck(testbed.cluster(), recorder::history))));
         all.addAll(experiment.abortUnless());
         return all;
     }
@@ -144,7 +162,7 @@ final class Run {
         fault.requireCapable();
         var planned = injection.preview();
         var hit = planned.hit();
-        notes.record(new Entry.Previewed(time.nanos(), hit));
+        recorder.record(new Entry.Previewed(time.nanos(), hit));
         throw new InconclusiveException(
                 Reason.DRY_RUN,
                 DRY_RUN + "would " + experiment.fault() + ": pods " + hit.pods() + ", nodes " + hit.nodes() + ", zones "
@@ -163,7 +181,7 @@ final class Run {
                     Reason.REFUSED, "refused: safetyOnly needs a safety promise, such as noDataLoss");
         }
         fault.requireCapable();
-        var beginning = new CheckWatch(experiment.beginChecks(), time, WATCH, notes::record);
+        var beginning = new CheckWatch(experiment.beginChecks(), time, WATCH, recorder::record);
         if (!guard.until(experiment.timeout(), () -> steadiness.look().steady())
                 || !guard.until(experiment.timeout(), () -> beginning.look().steady())) {
             throw new InconclusiveException(Reason.UNSTEADY, "not steady before the fault: " + unsteady());
@@ -172,7 +190,7 @@ final class Run {
 
     /** Describes the failing check, its last result, and how long it has been failing. */
     private String unsteady() {
-        var looks = notes.history().all(Entry.Looked.class).toList();
+        var looks = recorder.history().all(Entry.Looked.class).toList();
         var last = looks.get(looks.size() - 1);
         var since = last.began();
         for (var i = looks.size() - 1; i >= 0 && looks.get(i).check().equals(last.check()); i--) {
@@ -184,11 +202,11 @@ final class Run {
 
     void computeFloor() throws InterruptedException {
         var fault = experiment.fault();
-        var known = notes.attempt("floor", RunRecorder.LOOK, fault::floor).flatMap(floor -> floor);
+        var known = recorder.attempt("floor", RunRecorder.LOOK, fault::floor).flatMap(floor -> floor);
         if (known.isPresent()) {
             record(whileHeld(known.get()), false);
         } else {
-            notes.attempt("floor", RunRecorder.LOOK, () -> fault.nodeDetection(testbed))
+            recorder.attempt("floor", RunRecorder.LOOK, () -> fault.nodeDetection(testbed))
                     .flatMap(floor -> floor)
                     .ifPresent(floor -> record(whileHeld(floor), true));
         }
@@ -205,7 +223,7 @@ final class Run {
                         .filter(within -> within.compareTo(floor.total()) < 0)
                         .isPresent())
                 .toList();
-        notes.record(new Entry.FloorComputed(
+        recorder.record(new Entry.FloorComputed(
                 time.nanos(), floor, outOfReach.stream().map(Promise::toString).toList(), avoidable));
         outOfReach.forEach(promise -> progress.report("'" + promise.label() + "' cannot be kept"
                 + (avoidable ? " unless clients avoid the failed node by themselves" : "")
@@ -215,7 +233,7 @@ final class Run {
     void startWorkloads() throws Exception {
         for (var observers : List.of(runContext.observers(), experiment.observers())) {
             for (var observer : observers) {
-                notes.attempt("observer", RunRecorder.LOOK, () -> observer.watch(notes))
+                recorder.attempt("observer", RunRecorder.LOOK, () -> observer.watch(recorder))
                         .ifPresent(watches::add);
             }
         }
@@ -237,12 +255,12 @@ final class Run {
         aborting.require();
         fault.verifyIdentity();
         var hit = injection.prepare().hit();
-        notes.tryTo("observer", RunRecorder.LOOK, () -> watches.forEach(watch -> watch.beforeFault(hit)));
+        recorder.tryTo("observer", RunRecorder.LOOK, () -> watches.forEach(watch -> watch.beforeFault(hit)));
         // Following the logs of whole nodes saturates the host for a moment. Requests that this delays would count
         // towards the outage.
         if (!hit.nodes().isEmpty()) {
             var prepared = time.nanos();
-            guard.until(AFTER_PREPARATION, () -> SpareCpu.calmAfter(notes.history(), prepared));
+            guard.until(AFTER_PREPARATION, () -> SpareCpu.calmAfter(recorder.history(), prepared));
         }
         guard.watchTestbed();
         early.begin();
@@ -256,7 +274,7 @@ final class Run {
         experiment.promises().stream()
                 .flatMap(promise -> promise.limit().stream())
                 .distinct()
-                .forEach(limit -> inquiry.askAfter(limit, () -> clients.served(injectedAt)));
+                .forEach(limit -> waitDiagnosis.askAfter(limit, () -> clients.served(injectedAt)));
     }
 
     /** Takes the place of the injection, the witness and the hold in a run that judges only safety. */
@@ -270,12 +288,12 @@ final class Run {
     /** Takes the place of the observation in such a run. */
     void awaitReturn() throws Exception {
         if (awaitsStack()) {
-            new StackReturn(experiment, time, notes, steadiness, schedule.orElseThrow()).await();
+            new StackReturn(experiment, time, recorder, steadiness, schedule.orElseThrow()).await();
         }
     }
 
     private boolean awaitsStack() {
-        var history = notes.history();
+        var history = recorder.history();
         return safetyOnly()
                 && history.injectedAt().isPresent()
                 && history.all(Entry.Voided.class)
@@ -328,9 +346,9 @@ final class Run {
                     Reason.FAULT_MISSED, "the witness could not verify that the fault stayed in place");
         }
         if (over && clients.served(landedAt)) {
-            notes.record(new Entry.Served(time.nanos()));
+            recorder.record(new Entry.Served(time.nanos()));
         } else if (!clients.served(landedAt)) {
-            inquiry.askOnceMore();
+            waitDiagnosis.askOnceMore();
         }
     }
 
@@ -348,7 +366,7 @@ final class Run {
     }
 
     private boolean heldAsPromisesNeed() {
-        var soFar = notes.history();
+        var soFar = recorder.history();
         return experiment.promises().stream()
                 .allMatch(promise -> time.since(landedAt).compareTo(promise.hold(soFar)) >= 0);
     }
@@ -374,26 +392,26 @@ final class Run {
             injection.requireGone();
         }
         if (guard.until(
-                        experiment.timeoutAfterHealing(notes.servedAgain()),
+                        experiment.timeoutAfterHealing(recorder.servedAgain()),
                         () -> steadiness.steadySince(healed) || givesUp())
                 && !givesUp()) {
-            notes.record(new Entry.Redundant(time.nanos()));
+            recorder.record(new Entry.Redundant(time.nanos()));
         } else {
-            inquiry.ask();
+            waitDiagnosis.ask();
         }
-        var left = experiment.timeoutAfterHealing(notes.servedAgain()).minus(time.since(healed));
-        if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed) || givesUp()) && !givesUp()) {
-            notes.record(new Entry.Served(time.nanos()));
+        var left = experiment.timeoutAfterHealing(recorder.servedAgain()).minus(time.since(healed));
+        if (!recorder.servedAgain() && guard.until(left, () -> clients.served(healed) || givesUp()) && !givesUp()) {
+            recorder.record(new Entry.Served(time.nanos()));
         }
     }
 
     void observe() throws Exception {
-        steps.endedAt(new FinalObservation(experiment, time, notes, guard, clients, steadiness, this::givesUp)
+        steps.endedAt(new FinalObservation(experiment, time, recorder, guard, clients, steadiness, this::givesUp)
                 .untilQuiet(lastEvent));
     }
 
     void readBack() throws Exception {
-        inquiry.end();
+        waitDiagnosis.end();
         early.end();
         var answered = clients.answered();
         steadiness.end();
@@ -404,73 +422,74 @@ final class Run {
     }
 
     private boolean cameBack() {
-        return safetyOnly() && notes.history().first(Entry.Redundant.class).isPresent();
+        return safetyOnly() && recorder.history().first(Entry.Redundant.class).isPresent();
     }
 
     /** Repairs the stack only after the clients and health checks have stopped, so that no measurement benefits. */
     private boolean repairForReadBack() throws InterruptedException {
-        var done = notes.attempt("repair", RunRecorder.CLEANUP_TIMEOUT, runContext.repair())
+        var done = recorder.attempt("repair", RunRecorder.CLEANUP_TIMEOUT, runContext.repair())
                 .orElse(List.of());
-        done.forEach(what -> notes.trouble("repair before the read-back", what));
+        done.forEach(what -> recorder.trouble("repair before the read-back", what));
         return !done.isEmpty();
     }
 
     void saveEvidence() throws Exception {
         clients.close();
         for (var evidence : runContext.evidence()) {
-            notes.tryTo(
+            recorder.tryTo(
                     evidence.toString(),
                     RunRecorder.CLEANUP_TIMEOUT,
                     () -> evidence.collect(Files.createDirectories(runContext.folder())));
         }
-        Bystanders.of(notes.history(), time.nanos()).forEach(notes::record);
+        Bystanders.of(recorder.history(), time.nanos()).forEach(recorder::record);
         for (var watch : watches) {
-            notes.tryTo("observer", RunRecorder.LOOK, watch::close);
+            recorder.tryTo("observer", RunRecorder.LOOK, watch::close);
         }
-        notes.save();
+        recorder.save();
     }
 
     Result judge() {
-        notes.record(new Entry.PhaseBegan(time.nanos(), Phase.JUDGE));
-        var history = notes.history();
+        recorder.record(new Entry.PhaseBegan(time.nanos(), Phase.JUDGE));
+        var history = recorder.history();
         var judgement = Judgement.of(experiment, history);
-        ServiceMeter.of(history).ifPresent(levels -> notes.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
-        judgement.findings().forEach(notes::record);
-        HitLeaders.of(history, time.nanos()).forEach(notes::record);
-        SpareCpu.duringOutage(history, time.nanos()).ifPresent(notes::record);
-        judgement.notTested().ifPresent(what -> notes.record(new RunEvent.NotTested(time.nanos(), what)));
+        ServiceMeter.of(history)
+                .ifPresent(levels -> recorder.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
+        judgement.findings().forEach(recorder::record);
+        HitLeaders.of(history, time.nanos()).forEach(recorder::record);
+        SpareCpu.duringOutage(history, time.nanos()).ifPresent(recorder::record);
+        judgement.notTested().ifPresent(what -> recorder.record(new RunEvent.NotTested(time.nanos(), what)));
         if (judgement.verdict() == Verdict.HELD) {
             var found = Ledger.found(history);
             if (found > 0) {
-                notes.record(new LedgerEvent.WritesFound(time.nanos(), found));
+                recorder.record(new LedgerEvent.WritesFound(time.nanos(), found));
             }
             BlindSpots.notes(history, judgement.findings(), !safetyOnly())
-                    .forEach(what -> notes.record(new RunEvent.NotTested(time.nanos(), what)));
+                    .forEach(what -> recorder.record(new RunEvent.NotTested(time.nanos(), what)));
         }
         var interrupted = judgement.verdict() == Verdict.BROKEN && !diagnose();
-        notes.record(new Entry.Judged(time.nanos(), judgement.verdict(), judgement.because(), judgement.reason()));
+        recorder.record(new Entry.Judged(time.nanos(), judgement.verdict(), judgement.because(), judgement.reason()));
 
         clients.judged(judgement.findings());
-        runContext.previous().ended(notes.history());
-        notes.close();
+        runContext.previous().ended(recorder.history());
+        recorder.close();
         steps.restoreInterrupt();
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
         return new Result(
-                judgement.verdict(), judgement.because(), judgement.findings(), notes.history(), steps.cause());
+                judgement.verdict(), judgement.because(), judgement.findings(), recorder.history(), steps.cause());
     }
 
     /** Returns false if it was interrupted. The verdict stands whatever happens here. */
     private boolean diagnose() {
         for (var diagnosis : runContext.diagnoses()) {
             try {
-                notes.attempt("explanation", RunRecorder.CLEANUP_TIMEOUT, () -> diagnosis.apply(notes.history()))
-                        .ifPresent(entries -> entries.forEach(notes::record));
+                recorder.attempt("explanation", RunRecorder.CLEANUP_TIMEOUT, () -> diagnosis.apply(recorder.history()))
+                        .ifPresent(entries -> entries.forEach(recorder::record));
             } catch (InterruptedException stopped) {
                 return false;
             } catch (LinkageError | ServiceConfigurationError | StackOverflowError | AssertionError failed) {
-                notes.trouble("explanation", RunRecorder.said(failed));
+                recorder.trouble("explanation", RunRecorder.said(failed));
             }
         }
         return true;

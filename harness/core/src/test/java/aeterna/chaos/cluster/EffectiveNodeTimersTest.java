@@ -26,7 +26,7 @@ class EffectiveNodeTimersTest {
     }
 
     @Test
-    void elsewhereTheControlPlaneTellsAsMuchAsItShows() {
+    void withoutRecordedTimersTheControllerManagersFlagsAreRead() {
         var name = "kube-controller-manager-1";
         var labels = Map.of("component", "kube-controller-manager");
         cluster.pods.put(

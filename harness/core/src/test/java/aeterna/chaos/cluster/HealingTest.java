@@ -22,7 +22,7 @@ class HealingTest {
         machines.powerOff(List.of("node-2"));
         machines.cutOff(List.of("node-3"));
         assertThat(Healing.of(machines).heal()).extracting(Machine::node).containsExactly("node-1", "node-2", "node-3");
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
         var acts = machines.acts();
         assertThat(Healing.of(machines).heal()).isEmpty();
         assertThat(machines.acts()).isEqualTo(acts);
@@ -34,6 +34,6 @@ class HealingTest {
         machines.freeze(List.of("node-4"));
         Healing.of(machines).heal();
         assertThat(machines.acts().subList(2, 4)).containsExactly("thaw [node-4]", "reconnect [node-4]");
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
     }
 }

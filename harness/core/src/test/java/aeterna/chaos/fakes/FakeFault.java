@@ -47,7 +47,8 @@ public final class FakeFault implements OneShotFault, HeldFault {
         undo = List.of(new Undo.Thaw(new TreeSet<>(Set.of(node))));
         act = () -> machines.freeze(List.of(node));
         witness = () -> new Observation(
-                machines.all().stream().allMatch(machine -> machine.whole()) ? Extent.NOTHING : Extent.LANDED, node);
+                machines.all().stream().allMatch(machine -> machine.available()) ? Extent.NOTHING : Extent.LANDED,
+                node);
         return this;
     }
 

@@ -105,7 +105,7 @@ class JournalTest {
         assertThat(new Journal(journal.file(), new FakeTime()).open("testbed")).containsExactly(lasting);
 
         journal.heal(lasting, healer);
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
         assertThat(journal.open()).isEmpty();
     }
 
@@ -114,7 +114,7 @@ class JournalTest {
         machines.freeze(List.of("node-1"));
         journal.announce("testbed", "freeze", List.of(THAW));
         assertThat(journal.heal("testbed", healer)).hasSize(1);
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
         assertThat(journal.heal("testbed", healer)).isEmpty();
         assertThat(machines.acts()).containsExactly("freeze [node-1]", "thaw [node-1]");
     }
@@ -124,7 +124,7 @@ class JournalTest {
         machines.freeze(List.of("node-1"));
         journal.announce("testbed", "freeze", List.of(THAW));
         journal.undo("testbed", healer);
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
         assertThat(journal.open("testbed")).hasSize(1);
         machines.failing("thaw");
         assertThatThrownBy(() -> journal.undo("testbed", healer)).isInstanceOf(Problem.class);
@@ -146,7 +146,7 @@ class JournalTest {
         journal.announce("testbed", "freeze a zone", List.of(new Undo.Thaw(new TreeSet<>(Set.of("node-1", "node-2")))));
         machines.freeze(List.of("node-1")); // and then the process died
         new Journal(file, new FakeTime()).heal("testbed", healer);
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
     }
 
     @Test

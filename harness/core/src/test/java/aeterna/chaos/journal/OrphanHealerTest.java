@@ -67,7 +67,7 @@ class OrphanHealerTest {
     void whatIsOpenIsUndoneWhileTheTestbedIsKept() throws Exception {
         breakSomething();
         assertThat(orphanHealer.keep("fake")).isTrue();
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
         assertThat(journal.open("fake")).isEmpty();
         assertThat(provider.acts).containsExactly("reserve for UNDO", "release");
         assertThat(log).singleElement().asString().startsWith("rolled back: freeze node-1 (started ");
@@ -78,7 +78,7 @@ class OrphanHealerTest {
         var cluster = new FakeCluster();
         var asked = new ArrayList<Duration>();
         provider.testbed = Optional.of(new FakeTestbed(machines, Set.of(), () -> "", () -> {
-            assertThat(machines.all()).allMatch(Machine::whole);
+            assertThat(machines.all()).allMatch(Machine::available);
             asked.add(Duration.ofNanos(time.nanos()));
             if (time.nanos() < Duration.ofMinutes(2).toNanos()) {
                 throw new Problem("the admin's key cannot be read", "Wait.");
@@ -102,7 +102,7 @@ class OrphanHealerTest {
         provider.testbed = Optional.empty();
         breakSomething();
         assertThat(orphanHealer.keep("fake")).isTrue();
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
     }
 
     @Test
@@ -114,7 +114,7 @@ class OrphanHealerTest {
         provider.testbed = Optional.of(testbed);
         breakSomething();
         assertThat(orphanHealer.keep("fake")).isTrue();
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
     }
 
     @Test
@@ -153,7 +153,7 @@ class OrphanHealerTest {
         machines.failing("thaw");
         time.at(Duration.ofMinutes(2).toNanos(), () -> machines.failing(""));
         assertThat(orphanHealer.keep("fake")).isTrue();
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
         assertThat(log).hasSize(2);
         assertThat(log.get(0)).startsWith("not rolled back yet: the rollback is incomplete: Thaw");
         assertThat(log.get(1)).startsWith("rolled back: ");

@@ -52,7 +52,7 @@ class AbortTest {
         assertThat(result.because()).isEqualTo("aborted: neighbour: the neighbour is down");
         assertThat(Duration.ofNanos(result.history().healedAt().orElseThrow() - start[0]))
                 .isLessThan(Duration.ofMillis(3_500));
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
     }
 
     /** Holds until that moment of the fake's time. */
@@ -100,7 +100,7 @@ class AbortTest {
         assertThat(result.because()).isEqualTo("aborted: neighbour: the neighbour is down");
         assertThat(Duration.ofNanos(result.history().healedAt().orElseThrow() - injecting[0]))
                 .isLessThan(Duration.ofMillis(3_600));
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
         // What was left behind half done may still come: the next run undoes it once more.
         assertThat(rig.journal.open("fake")).hasSize(1);
     }
@@ -144,7 +144,7 @@ class AbortTest {
                         .abortUnless(downFrom(Duration.ofSeconds(60).toNanos()))
                         .inject(rig.fault.untilServed()));
         assertThat(result.because()).isEqualTo("aborted: neighbour: the neighbour is down");
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
     }
 
     @Test
@@ -190,7 +190,7 @@ class AbortTest {
                 rig.runner().run(rig.experiment().budget(Duration.ofSeconds(50)).inject(rig.fault.untilServed()));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because()).isEqualTo("the run exceeded its time limit of 50 s");
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
         assertThat(result.history().all(Entry.PhaseBegan.class).map(Entry.PhaseBegan::phase))
                 .contains(Phase.HEAL, Phase.READ_BACK, Phase.EVIDENCE);
     }

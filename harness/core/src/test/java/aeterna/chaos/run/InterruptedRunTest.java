@@ -31,7 +31,7 @@ class InterruptedRunTest {
         var result = rig.runner().run(rig.experiment().inject(rig.fault.untilServed()));
         assertThat(Thread.interrupted()).isTrue();
         assertThat(result.because()).startsWith("interrupted ");
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
     }
 
     @Test
@@ -45,7 +45,7 @@ class InterruptedRunTest {
         var result = rig.runner().run(rig.experiment().inject(rig.fault.untilServed()));
         assertThat(Thread.interrupted()).isTrue();
         assertThat(result.because()).isEqualTo("interrupted during the phase 'remove fault'");
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
         assertThat(rig.journal.open("fake")).isEmpty();
     }
 
@@ -73,7 +73,7 @@ class InterruptedRunTest {
 
         assertThat(Thread.interrupted()).isTrue();
         assertThat(result.because()).startsWith("interrupted ");
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
         assertThat(runner.end(Duration.ofMillis(1))).isTrue();
         assertThat(runner.end(Duration.ofMillis(1)))
                 .as("a turn that was taken is not given again")

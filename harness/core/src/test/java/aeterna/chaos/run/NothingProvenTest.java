@@ -37,7 +37,7 @@ class NothingProvenTest extends RunnerRig {
     void aFaultThatDoesNothing() {
         var noOp = new FakeFault()
                 .seenBy(() -> new Observation(
-                        rig.machines.all().stream().allMatch(Machine::whole) ? Extent.NOTHING : Extent.LANDED,
+                        rig.machines.all().stream().allMatch(Machine::available) ? Extent.NOTHING : Extent.LANDED,
                         "node-1 runs"));
         assertThat(runVoid(rig.experiment().inject(noOp)).because())
                 .isEqualTo("the fault did not take effect: NOTHING: node-1 runs");

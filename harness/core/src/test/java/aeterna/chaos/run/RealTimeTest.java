@@ -88,6 +88,6 @@ class RealTimeTest {
         var result = run(SteadyCheck.named("neighbour", () -> new Look(!down.get(), "it is down")));
         assertThat(Thread.interrupted()).isFalse();
         assertThat(result.because()).isEqualTo("aborted: neighbour: it is down");
-        assertThat(machines.all()).allMatch(Machine::whole);
+        assertThat(machines.all()).allMatch(Machine::available);
     }
 }

@@ -48,7 +48,7 @@ abstract class RunnerRig {
         var result = run(experiment);
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
         assertThat(result.findings()).allMatch(finding -> finding.verdict() == Verdict.VOID);
-        assertThat(rig.machines.all()).allMatch(Machine::whole);
+        assertThat(rig.machines.all()).allMatch(Machine::available);
         return result;
     }
 

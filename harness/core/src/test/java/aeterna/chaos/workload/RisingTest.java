@@ -54,7 +54,7 @@ class RisingTest {
     }
 
     @Test
-    void noMoreThanThatManyCome() {
+    void theNumberOfWavesIsLimited() {
         assertThat(waves(run(2, SteadyCheck.named("three replicas", () -> new SteadyCheck.Look(true, "")))))
                 .isEqualTo(2);
     }

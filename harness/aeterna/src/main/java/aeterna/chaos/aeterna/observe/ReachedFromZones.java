@@ -14,7 +14,7 @@ public interface ReachedFromZones {
     }
 
     /** The Services to which a client in each zone sends requests. */
-    default List<AskedService> askedFromZones() {
+    default List<AskedService> zoneClientServices() {
         return List.of();
     }
 

@@ -24,7 +24,7 @@ public record Machine(String node, String address, Power power, Network network)
     }
 
     /** Whether the machine is running and not isolated. */
-    public boolean whole() {
+    public boolean available() {
         return power == Power.ON && network != Network.CUT_OFF;
     }
 }

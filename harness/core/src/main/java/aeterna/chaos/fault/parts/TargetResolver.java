@@ -86,7 +86,7 @@ public final class TargetResolver {
             return;
         }
         testbed.machines().all().stream()
-                .filter(machine -> nodes.contains(machine.node()) && !machine.whole())
+                .filter(machine -> nodes.contains(machine.node()) && !machine.available())
                 .findFirst()
                 .ifPresent(machine -> {
                     throw new Problem(

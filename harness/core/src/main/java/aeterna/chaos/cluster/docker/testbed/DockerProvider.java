@@ -219,7 +219,7 @@ public final class DockerProvider implements Provider {
         var testbed = open(request.name(), server);
         testbed.verifyIdentity();
         var broken = testbed.machines().all().stream()
-                .filter(machine -> !machine.whole())
+                .filter(machine -> !machine.available())
                 .map(Machine::node)
                 .toList();
         if (!broken.isEmpty()) {

@@ -28,7 +28,7 @@ class TestbedSelfTestTest {
         cluster.pod("kube-system", TestbedSelfTest.CLIENT, "node-0", Map.of());
         cluster.pod("kube-system", TestbedSelfTest.SERVER, "node-1", Map.of());
         cluster.deleted = manifest -> disks.withoutVolume.add("node-1");
-        cluster.exec = command -> machines.all().get(0).whole() ? "self-test-content" : "";
+        cluster.exec = command -> machines.all().get(0).available() ? "self-test-content" : "";
         switch (check) {
             case "a pod with mount propagation starts" -> cluster.change(TestbedSelfTest.CLIENT, false, false, "1", 0);
             case "a pod writes to a volume" -> cluster.change(TestbedSelfTest.SERVER, false, false, "1", 0);
@@ -73,7 +73,7 @@ class TestbedSelfTestTest {
             })
     void eachCheckCanFail(String check) {
         assertThatThrownBy(() -> runWithDefectIn(check)).hasMessageContaining("failed the self-test '" + check + "'");
-        assertThat(machines.all().get(0).whole()).isTrue();
+        assertThat(machines.all().get(0).available()).isTrue();
     }
 
     @Test
@@ -89,10 +89,10 @@ class TestbedSelfTestTest {
 
         assertThat(bundle.attachTo(failed, new Image("node", Image.Flavour.REAL, "rancher/k3s"), zip)
                         .remedy())
-                .contains("Check it.", "--images local-node", zip.toString());
+                .contains("Check it.", "--image-source local-node", zip.toString());
         assertThat(bundle.attachTo(failed, new Image("node", Image.Flavour.OFFLINE, "ours"), zip)
                         .remedy())
-                .doesNotContain("--images");
+                .doesNotContain("--image-source");
         try (var written = new ZipFile(zip.toFile())) {
             assertThat(written.getEntry("pods/coredns.log")).isNotNull();
             assertThat(written.getInputStream(written.getEntry("docker.txt"))).hasContent("not available: gone");
