@@ -1,4 +1,4 @@
-# Runs the README's first command and the smoke group on upstream's images. With --images real, nothing falls back to a local build.
+# Runs the README's first command and the smoke group on upstream's images. With --image-source real, nothing falls back to a local build.
 name: upstream-images
 on:
   schedule:
@@ -27,5 +27,5 @@ jobs:
           free-disk: true
           stack: ${{ matrix.stack }}
           select: ${{ matrix.select }}
-          arguments: --images=real
+          arguments: --image-source=real
           name: ${{ matrix.select }}-${{ strategy.job-index }}

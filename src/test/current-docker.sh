@@ -15,8 +15,8 @@ needed=(base node netops pause busybox registry coredns local-path metrics-serve
 
 as_developer() { docker exec -i --user developer --workdir $copy --env CHAOS_TESTBED=current-docker "$here" "$@"; }
 
-./chaos images --images offline "${needed[@]}"
-references=$(./chaos images --images offline --list "${needed[@]}" | awk '$3 ~ /^aeterna-chaos\// { print $3 }')
+./chaos images --image-source offline "${needed[@]}"
+references=$(./chaos images --image-source offline --list "${needed[@]}" | awk '$3 ~ /^aeterna-chaos\// { print $3 }')
 check_valid_until=true
 ! command -v apt-config >/dev/null || eval "$(apt-config shell check_valid_until Acquire::Check-Valid-Until/b)"
 docker build -q -t "$here" --build-arg "BASE=$(grep /base: <<<"$references")" --build-arg "CHECK_VALID_UNTIL=$check_valid_until" \

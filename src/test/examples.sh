@@ -100,8 +100,8 @@ for example in "$@"; do
       grep -q '"immovable-volume"' "$reports/latest/summary.json"
       ;;
     galera-crash | mongodb-rollback | kafka-acks-one | nats-power-cut | etcd-disk-stall)
-      breaks noDataLoss "examples/known-failures/$example/stack.yaml" --images offline
-      breaks none "examples/known-failures/$example/fixed.yaml" --images offline
+      breaks noDataLoss "examples/known-failures/$example/stack.yaml" --image-source offline
+      breaks none "examples/known-failures/$example/fixed.yaml" --image-source offline
       ;;
     rabbitmq-transient-messages | redis-empty-master | patroni-async-failover)
       breaks noDataLoss "examples/known-failures/$example/stack.yaml"

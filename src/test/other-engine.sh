@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs a command against a remote Docker daemon, as with Docker-in-Docker in CI. The daemon runs in its own container and is reached through
-# DOCKER_HOST=tcp://…, so its published ports are not on 127.0.0.1. Needs locally built images (./chaos images --images offline). While the
+# DOCKER_HOST=tcp://…, so its published ports are not on 127.0.0.1. Needs locally built images (./chaos images --image-source offline). While the
 # script runs, other containers on this host can also reach that daemon.
 #
 #   src/test/other-engine.sh [--version-2 | --podman] [COMMAND…]
@@ -22,7 +22,7 @@ esac
 needed=()
 if [ $# = 0 ]; then
   needed=(base node netops pause busybox registry coredns local-path metrics-server nginx)
-  set -- ./chaos run --stack examples/website/stack.yaml --images offline --name other-engine kill-pod-abruptly power-off-node isolate-node
+  set -- ./chaos run --stack examples/website/stack.yaml --image-source offline --name other-engine kill-pod-abruptly power-off-node isolate-node
 fi
 here=aeterna-chaos-other-engine
 work=$(mktemp -d)
@@ -32,8 +32,8 @@ finish() {
 }
 trap finish EXIT
 
-./chaos images --images offline ${needed[@]+"${needed[@]}"}
-references=$(./chaos images --images offline --list ${needed[@]+"${needed[@]}"} | awk '$3 ~ /^aeterna-chaos\// { print $3 }')
+./chaos images --image-source offline ${needed[@]+"${needed[@]}"}
+references=$(./chaos images --image-source offline --list ${needed[@]+"${needed[@]}"} | awk '$3 ~ /^aeterna-chaos\// { print $3 }')
 image() { grep "/$1:" <<<"$references"; }
 
 cp images/offline/node/runc-without-sys-resource src/test/cgroups/as-version-2 src/test/cgroups/no-controllers/runc "$work/"

@@ -46,7 +46,7 @@ held() {
 }
 
 held mvn -B -q verify
-"$chaos" run --stack stack.yaml --topology "$topology" --images offline
+"$chaos" run --stack stack.yaml --topology "$topology" --image-source offline
 same_testbed chaos
 sed -i.old 's|<version>3\.5\.[0-9]*<|<version>4.2.0<|' pom.xml
 held mvn -B -q clean verify

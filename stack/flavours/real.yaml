@@ -47,7 +47,7 @@ opal:
     opal: docker.io/permitio/opal-server:0.9.9
 
 api:
-  # Selected only by --chart, --image api=... or --flavor api=real, not by --images auto or --images real.
+  # Selected only by --chart, --image api=... or --flavor api=real, not by --image-source auto or --image-source real.
   onlyWhenAsked: a third of the scenarios write memories, which this release does not store
   images:
     api: ghcr.io/kikokikok/aeterna:v0.8.0-rc.12

@@ -25,8 +25,8 @@ if [ "$again" = yes ]; then
 fi
 
 needed=(base node netops pause busybox)
-"$here/../../../chaos" images --images offline "${needed[@]}"
-images=$("$here/../../../chaos" images --images offline --list "${needed[@]}")
+"$here/../../../chaos" images --image-source offline "${needed[@]}"
+images=$("$here/../../../chaos" images --image-source offline --list "${needed[@]}")
 image() { awk -v name="$1" '$1 == name { print $3 }' <<<"$images"; }
 
 [ -x /usr/bin/linux ] || { apt-get update -qq && apt-get install -yqq --no-install-recommends user-mode-linux; }

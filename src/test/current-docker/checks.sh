@@ -5,7 +5,7 @@ cd "$(dirname "$0")/../../.."
 # shellcheck source=/dev/null
 . .ci/common
 export CHAOS_TOPOLOGY=src/test/three-workers.yaml
-testbed=(--name "$CHAOS_TESTBED" --topology "$CHAOS_TOPOLOGY" --images offline)
+testbed=(--name "$CHAOS_TESTBED" --topology "$CHAOS_TOPOLOGY" --image-source offline)
 
 fail() { echo "FAILED: $*" >&2 && exit 1; }
 image() { docker image ls --format '{{.Repository}}:{{.Tag}}' "aeterna-chaos/$1"; }

@@ -24,7 +24,7 @@ class HelpTest {
     private static CommandLine root() {
         var root = new CommandLine(new RootCommand());
         Main.commands(CliContext.ofProcess()).forEach(root::addSubcommand);
-        HelpLayout.applyTo(root);
+        HelpLayout.applyFullTo(root);
         return root;
     }
 
@@ -113,12 +113,28 @@ class HelpTest {
     }
 
     @Test
-    void theMaintainersCommandsAreListedApart() {
+    void rareCommandsAreListedApart() {
         var sections = sections(root());
 
-        assertThat(sections.get(2)).startsWith("Commands:").contains("\n  run ").doesNotContain("\n  bench ");
-        assertThat(sections.get(3).lines().filter(line -> line.matches("  \\w.*")))
-                .extracting(line -> line.strip().replaceFirst(" .*", ""))
-                .containsExactly("test", "package", "bench");
+        assertThat(commandNames(sections.get(2))).contains("run").doesNotContain("rbac", "bench");
+        assertThat(commandNames(sections.get(3))).containsExactly("images", "schema", "rbac");
+        assertThat(commandNames(sections.get(4))).containsExactly("test", "package", "bench");
+    }
+
+    private static List<String> commandNames(String section) {
+        return section.lines()
+                .filter(line -> line.matches("  \\w.*"))
+                .map(line -> line.strip().replaceFirst(" .*", ""))
+                .toList();
+    }
+
+    @Test
+    void theShortHelpOnlyNamesTheAdvancedOptions() {
+        var root = root();
+        HelpLayout.applyTo(root);
+
+        assertThat(root.getSubcommands().get("run").getUsageMessage(Ansi.OFF))
+                .contains("--stack=FILE", "./chaos help --all run", "--heal-after")
+                .doesNotContain("--heal-after=", "Built-in stack:");
     }
 }

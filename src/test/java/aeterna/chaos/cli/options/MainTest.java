@@ -57,7 +57,7 @@ class MainTest {
         assertThat(run("--help")).isZero();
         assertThat(out()).contains("work", "Works.");
         assertThat(run("work", "--help")).isZero();
-        assertThat(out()).contains("Usage: ./chaos work", "--outcome", "--images=MODE", "Default: auto");
+        assertThat(out()).contains("Usage: ./chaos work", "--outcome", "--image-source=MODE", "Default: auto");
         assertThat(err()).isEmpty();
     }
 
@@ -103,7 +103,7 @@ class MainTest {
                         "chaos: ./chaos has no command 'wrok'", "  Did you mean work? ./chaos --help shows the usage.");
         assertThat(run("work", "--outcom=x")).isEqualTo(2);
         assertThat(err()).contains("has no option --outcom", "Did you mean --outcome?");
-        assertThat(run("work", "--images", "offlin")).isEqualTo(2);
+        assertThat(run("work", "--image-source", "offlin")).isEqualTo(2);
         assertThat(err()).contains("'offlin'", "Did you mean offline?");
     }
 
@@ -168,6 +168,7 @@ class MainTest {
     @Test
     void theHelpCommandPrintsWhatTheHelpOptionPrints() {
         assertThat(real("help")).isEqualTo(real("--help")).contains("--stack FILE", "  version ");
+        assertThat(real("help --all run")).contains("--heal-after=");
         assertThat(real("help bench crash")).isEqualTo(real("bench crash --help"));
     }
 

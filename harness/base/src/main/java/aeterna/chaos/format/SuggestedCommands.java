@@ -27,7 +27,7 @@ public record SuggestedCommands(String launcher, List<String> options) {
     private static final String EXTENSION = "--extension";
 
     private static final String DEPLOYMENT =
-            "--name --stack --chart --values --profile --topology --timers --provider --images --image --flavor --flavour";
+            "--name --stack --chart --values --profile --topology --timers --provider --image-source --images --image --flavor --flavour";
 
     /** By command: the options that it takes over. */
     public static final Map<String, List<String>> TAKEN = Map.ofEntries(
@@ -62,7 +62,10 @@ public record SuggestedCommands(String launcher, List<String> options) {
     private static final Pattern USAGE = Pattern.compile(":| (has no|takes no|--help|\\[)");
 
     public SuggestedCommands {
-        options = List.copyOf(options);
+        // A message may set this option, and must then replace the user's value under either name.
+        options = options.stream()
+                .map(option -> option.replaceFirst("^--images=", "--image-source="))
+                .toList();
     }
 
     private static Map.Entry<String, List<String>> takes(String command, String options) {

@@ -69,8 +69,11 @@ import picocli.CommandLine.Spec;
 @OptionGroup(title = "Faults", options = "--faults --without --max-pods --max-nodes")
 @OptionGroup(title = "Findings", options = "--max-findings --shrink-for --replays --reports")
 @OptionGroup(title = "Stack", options = "--stack --image --steady-within --keep")
-@OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images --no-install")
-@OptionGroup(title = "Built-in stack", options = "--profile --flavor --operator")
+@OptionGroup(
+        title = "Testbed",
+        options = "--name --topology --timers --provider --image-source",
+        advanced = "--no-install")
+@OptionGroup(title = "Built-in stack", advanced = "--profile --flavor --operator")
 final class ExploreCommand implements Callable<Integer> {
     private static final int PREVIEWED = 10;
 

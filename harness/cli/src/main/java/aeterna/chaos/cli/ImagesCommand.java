@@ -1,6 +1,7 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.aeterna.deploy.RealFlavours;
+import aeterna.chaos.cli.help.Advanced;
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ImageOptions;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Pulls, builds or lists the container images. */
+@Advanced
 @Command(
         name = "images",
         description = "Pull or build the container images.",

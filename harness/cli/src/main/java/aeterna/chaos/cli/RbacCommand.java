@@ -1,5 +1,6 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.cli.help.Advanced;
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ContextOption;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints the RBAC manifest that a run in an existing cluster needs. */
+@Advanced
 @Command(
         name = "rbac",
         description = {

@@ -49,17 +49,26 @@ import picocli.CommandLine.Option;
 @Example(does = "Repeat each BROKEN experiment with its fix", with = "--stack stack.yaml --try-fix")
 @Example(does = "Fail if recovery is slower than on the branch main", with = "--stack stack.yaml --against main")
 @Example(does = "Run the shortest scenarios of the built-in stack", with = "smoke")
-@OptionGroup(title = "What to run", options = "--stack --faults --experiments --group --shard --resume --dry-run")
-@OptionGroup(title = "Trials", options = "--try-fix --seed --trials --trial-budget --repeat-void --heal-after")
-@OptionGroup(title = "Output", options = "--verbose --reports --push-metrics")
+@OptionGroup(
+        title = "What to run",
+        options = "--stack --faults --group --resume --dry-run",
+        advanced = "--experiments --shard")
+@OptionGroup(
+        title = "Trials",
+        options = "--try-fix --seed --trials",
+        advanced = "--trial-budget --repeat-void --heal-after")
+@OptionGroup(title = "Output", options = "--verbose --reports", advanced = "--push-metrics")
 @OptionGroup(
         title = "Release gate",
-        options =
-                "--gate --against --against-image --against-values --baseline --no-baseline --margin --max-slowdown --budget")
-@OptionGroup(title = "Deployment", options = "--image --steady-within --keep")
-@OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images --no-install")
-@OptionGroup(title = "Existing cluster", options = "--context --yes --probe-image --stop-when")
-@OptionGroup(title = "Built-in stack", options = "--chart --values --profile --flavor --operator --rate")
+        options = "--gate --against --baseline --no-baseline",
+        advanced = "--against-image --against-values --margin --max-slowdown --budget")
+@OptionGroup(title = "Deployment", options = "--image --steady-within", advanced = "--keep")
+@OptionGroup(
+        title = "Testbed",
+        options = "--name --topology --timers --provider --image-source",
+        advanced = "--no-install")
+@OptionGroup(title = "Existing cluster", options = "--context --yes --probe-image", advanced = "--stop-when")
+@OptionGroup(title = "Built-in stack", advanced = "--chart --values --profile --flavor --operator --rate")
 public final class RunCommand implements Callable<Integer> {
     private final CliContext cliContext;
 

@@ -30,7 +30,10 @@ import picocli.CommandLine.Option;
 @Example(does = "Deploy your stack on the testbed", with = "--stack stack.yaml")
 @Example(does = "Create an empty second testbed", with = "--bare --name second")
 @OptionGroup(title = "Stack", options = "--stack --bare --dry-run --image --steady-within --keep")
-@OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images --no-install")
+@OptionGroup(
+        title = "Testbed",
+        options = "--name --topology --timers --provider --image-source",
+        advanced = "--no-install")
 @OptionGroup(title = "Built-in stack", options = "--chart --values --profile --flavor --operator")
 final class UpCommand implements Runnable {
     private final CliContext cliContext;

@@ -71,6 +71,7 @@ class RunCommandTest {
                         request -> request.testbed().topology().name(),
                         "two-zones"),
                 fills("--timers=stock", request -> request.testbed().timers().name(), "stock"),
+                fills("--image-source=offline", RunRequest::images, ImageMode.OFFLINE),
                 fills("--images=offline", RunRequest::images, ImageMode.OFFLINE),
                 fills(
                         "--profile=as-documented",

@@ -137,7 +137,7 @@ public record Doctor(
                                             "Go",
                                             seen,
                                             install
-                                                    + " for the built-in stack or --images offline. Custom stacks do not need it.")
+                                                    + " for the built-in stack or --image-source offline. Custom stacks do not need it.")
                                     : Diagnosis.missing("Go", seen, install + "; it is needed to build images."))
                             .fixedBy(new AutoFix.Toolchain());
                 });
@@ -195,7 +195,7 @@ public record Doctor(
                 : Diagnosis.ok("debootstrap", host.isRoot() ? "installed" : "not needed without root");
     }
 
-    /** A missing tool that only some recipes need. It is always installed if permitted, because {@code --images offline} may need it. */
+    /** A missing tool that only some recipes need. It is always installed if permitted, because offline images may need it. */
     private Diagnosis absent(String tool, String debianPackage, Predicate<Recipe> needsIt) {
         boolean needed;
         try {
@@ -207,7 +207,9 @@ public record Doctor(
         return (needed
                         ? Diagnosis.missing(tool, "not installed", "Install it; it is needed to build images.")
                         : Diagnosis.warning(
-                                tool, "not installed", "./chaos up does not need it now, but --images offline may."))
+                                tool,
+                                "not installed",
+                                "./chaos up does not need it now, but --image-source offline may."))
                 .fixedBy(new AutoFix.Packages(List.of(debianPackage)));
     }
 

@@ -75,7 +75,7 @@ public record Headroom(EngineProbe engine, Optional<Runnable> obtainNetops) {
     private static String remedy(Footprint footprint) {
         return "Free some, or use a smaller topology (--topology two-zones)"
                 + (footprint.kind() == Footprint.NodeKind.UPSTREAM
-                        ? " or the smaller substitute images (--images offline)"
+                        ? " or the smaller substitute images (--image-source offline)"
                         : "")
                 + ". " + EngineProbe.ENLARGE;
     }

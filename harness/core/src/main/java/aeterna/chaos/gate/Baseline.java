@@ -408,7 +408,7 @@ public record Baseline(
                         "substitutes",
                         listed(before),
                         listed(now),
-                        "Run with the baseline's --images and --flavor, or compare it with ");
+                        "Run with the baseline's --image-source and --flavor, or compare it with ");
             }
         }
         if (!nodeTimers.isEmpty() && !other.nodeTimers.isEmpty()) {

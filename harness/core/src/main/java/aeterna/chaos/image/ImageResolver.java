@@ -105,7 +105,7 @@ public final class ImageResolver {
             new EngineCommand(programs).references();
             throw new Problem(
                     "pulls are forbidden, and Docker lacks these images: " + String.join(", ", missing),
-                    "Build or load them, or allow pulls with --images auto.");
+                    "Build or load them, or allow pulls with --image-source auto.");
         }
     }
 

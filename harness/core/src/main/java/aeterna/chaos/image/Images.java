@@ -141,7 +141,7 @@ public final class Images {
                     throw new Problem(
                             "the image " + recipe.real().get() + " (" + name
                                     + ") is not available locally and cannot be pulled",
-                            "Load it with docker load, or build a substitute with --images auto or --images offline.");
+                            "Load it with docker load, or build a substitute with --image-source auto or --image-source offline.");
                 }
                 missing.add(name);
             }
@@ -258,7 +258,7 @@ public final class Images {
                             + failure.get(),
                     "Try again later. If the pull was rate-limited, use `docker login`, or set "
                             + "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX to a Docker Hub mirror. To build the images locally instead, "
-                            + "use --images offline.");
+                            + "use --image-source offline.");
         }
 
         return ImageReference.normalized(reference);

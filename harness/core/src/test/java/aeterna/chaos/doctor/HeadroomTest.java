@@ -63,7 +63,8 @@ class HeadroomTest {
         assertThat(headroom.warnings(stack(NodeKind.OURS, 14, UNKNOWN))).isEmpty();
         assertThat(headroom.warnings(stack(NodeKind.UPSTREAM, 14, UNKNOWN)))
                 .satisfiesExactly(
-                        memory -> assertThat(memory).contains("6.9 GiB are needed by estimate", "--images offline"),
+                        memory ->
+                                assertThat(memory).contains("6.9 GiB are needed by estimate", "--image-source offline"),
                         disk -> assertThat(disk).contains("14.0 GiB free", "18.7 GiB are needed by estimate"));
     }
 

@@ -63,7 +63,7 @@ class PullsTest {
                 .hasMessage(
                         "example.org/server:v1 cannot be pulled, although its registry is reachable: toomanyrequests");
         assertThat(problem.remedy())
-                .contains("docker login", "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", "--images offline");
+                .contains("docker login", "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", "--image-source offline");
         assertThat(programs.commands("docker pull")).hasSize(3);
     }
 

@@ -235,7 +235,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
             }
             return required;
         }
-        // --images real does not count as an explicit request for a component.
+        // --image-source real does not count as an explicit request for a component.
         boolean unasked = mode == ImageMode.REAL && upstream.onlyWhenAsked().isPresent();
         return said.orElse((unasked ? ImageMode.AUTO : mode.forImage(component)).toString());
     }

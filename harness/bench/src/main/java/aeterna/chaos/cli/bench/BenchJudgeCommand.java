@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
 @OptionGroup(title = "Cases", options = "--worlds --seed --world --live")
 @OptionGroup(
         title = "Testbed, with --live",
-        options = "--name --topology --timers --provider --images --no-install --flavor --image --operator")
+        options = "--name --topology --timers --provider --image-source --no-install --flavor --image --operator")
 final class BenchJudgeCommand extends Benchmark {
     private static final List<String> WORLD_OPTIONS = List.of("--worlds", "--seed", "--world");
 

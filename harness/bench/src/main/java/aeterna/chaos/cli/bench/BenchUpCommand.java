@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         footer = {"", "The testbed of that name is removed before every round. Raw results go to reports/bench/."})
 @Example(does = "Compare k3s with kind", with = "--beside kind")
 @OptionGroup(title = "Measurement", options = "--rounds --stack --beside")
-@OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images")
+@OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --image-source")
 @OptionGroup(title = "Built-in stack", options = "--profile --flavor --image --operator --steady-within --keep")
 final class BenchUpCommand extends Benchmark {
     /** Finding a warm testbed is a matter of seconds; past this something hangs. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Finds unschedulable pods, PodDisruptionBudgets that block or overlap, selectors that match no pod, and unknown fields."
                     + " Takes the options of ./chaos up, and needs neither Docker nor a cluster. A component uses its upstream image"
-                    + " only if --flavor or --images specifies real.",
+                    + " only if --flavor or --image-source specifies real.",
             "Exit code: 0 the findings are the known issues, 1 a finding is new or missing, 2 usage or environment error."
         })
 @Example(does = "Check one profile", with = "--profile as-documented")

@@ -1,13 +1,16 @@
 package aeterna.chaos.cli.help;
 
+import aeterna.chaos.format.TextLayout;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -17,16 +20,25 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class HelpLayout {
     private HelpLayout() {}
 
-    /** Applies the layout to a command and to the subcommands that it has now. */
+    /** Applies the short layout to a command and to the subcommands that it has now. It only names the advanced options. */
     public static void applyTo(CommandLine root) {
+        apply(root, false);
+    }
+
+    /** Applies the layout that describes every option. */
+    public static void applyFullTo(CommandLine root) {
+        apply(root, true);
+    }
+
+    private static void apply(CommandLine root, boolean full) {
         var sections = new LinkedHashMap<String, IHelpSectionRenderer>();
         sections.put("synopsis", help -> help.synopsisHeading() + help.abbreviatedSynopsis());
         sections.put("description", Help::description);
         sections.put("examples", HelpLayout::examples);
-        sections.put("commands", help -> commands(help, "Commands", false));
-        sections.put("maintainers", help -> commands(help, "Commands for maintainers of the harness", true));
+        sections.put("commands", HelpLayout::commands);
         sections.put("arguments", help -> section("Arguments", help.parameterList()));
-        sections.put("options", HelpLayout::options);
+        sections.put("options", help -> options(help, full));
+        sections.put("advanced", help -> full ? "" : advancedOptions(help));
         sections.put("footer", Help::footer);
         root.setHelpSectionKeys(List.copyOf(sections.keySet())).setHelpSectionMap(sections);
     }
@@ -42,27 +54,56 @@ public final class HelpLayout {
                         .collect(Collectors.joining()));
     }
 
-    private static String commands(Help help, String title, boolean forMaintainers) {
+    private static String commands(Help help) {
+        return commands(
+                        help,
+                        "Commands",
+                        command -> !has(command, Advanced.class) && !has(command, ForMaintainers.class))
+                + commands(help, "Advanced commands", command -> has(command, Advanced.class))
+                + commands(
+                        help, "Commands for maintainers of the harness", command -> has(command, ForMaintainers.class));
+    }
+
+    private static String commands(Help help, String title, Predicate<Help> belongs) {
         Map<String, Help> listed = new LinkedHashMap<>(help.subcommands());
-        listed.values()
-                .removeIf(command -> declared(command, ForMaintainers.class).isEmpty() == forMaintainers);
+        listed.values().removeIf(belongs.negate());
         return section(title, help.commandList(listed));
     }
 
-    private static String options(Help help) {
-        var spec = help.commandSpec();
+    private static String options(Help help, boolean full) {
         var groups = declared(help, OptionGroup.class);
-        var others = new ArrayList<>(spec.options());
+        var others = new ArrayList<>(help.commandSpec().options());
         var text = new StringBuilder();
         for (var group : groups) {
-            var options = Stream.of(group.options().split(" ", -1))
-                    .map(name -> Objects.requireNonNull(spec.findOption(name), name))
-                    .toList();
-            others.removeAll(options);
-            text.append(section(group.title(), table(help, options)));
+            var all = named(help, group.options() + " " + group.advanced());
+            others.removeAll(all);
+            text.append(section(group.title(), table(help, full ? all : named(help, group.options()))));
         }
         others.sort(Help.createShortOptionNameComparator());
         return text + section(groups.isEmpty() ? "Options" : "Other options", table(help, others));
+    }
+
+    private static String advancedOptions(Help help) {
+        var names = declared(help, OptionGroup.class).stream()
+                .flatMap(group -> named(help, group.advanced()).stream())
+                .map(OptionSpec::longestName)
+                .collect(Collectors.joining(", "));
+        if (names.isEmpty()) {
+            return "";
+        }
+        var spec = help.commandSpec();
+        var fullHelp = spec.root().name() + " help --all"
+                + spec.qualifiedName().substring(spec.root().name().length());
+        var lines = new TextLayout(spec.usageMessage().width() - 2, false).paragraph(names).stream();
+        return section(
+                "Advanced options, which " + fullHelp + " describes",
+                lines.map("  %s%n"::formatted).collect(Collectors.joining()));
+    }
+
+    private static List<OptionSpec> named(Help help, String names) {
+        return Stream.of(StringUtils.split(names))
+                .map(name -> Objects.requireNonNull(help.commandSpec().findOption(name), name))
+                .toList();
     }
 
     /** All groups have the same columns. */
@@ -74,6 +115,10 @@ public final class HelpLayout {
 
     private static String section(String title, String body) {
         return body.isEmpty() ? "" : "%n%s:%n%s".formatted(title, body);
+    }
+
+    private static boolean has(Help command, Class<? extends Annotation> type) {
+        return !declared(command, type).isEmpty();
     }
 
     private static <T extends Annotation> List<T> declared(Help help, Class<T> type) {

@@ -15,7 +15,10 @@ public @interface OptionGroup {
     String title();
 
     /** The names of the options, separated by spaces, with the most common first. */
-    String options();
+    String options() default "";
+
+    /** The names of further options, which only the full help describes. */
+    String advanced() default "";
 
     /** The groups of one command. */
     @Retention(RetentionPolicy.RUNTIME)

@@ -109,7 +109,7 @@ public final class NewTestbedOptions {
                         topology.isEmpty() ? "" : "--topology=" + topology,
                         timers.isEmpty() ? "" : "--timers=" + timers,
                         "--provider=" + request.provider(),
-                        "--images=" + images.mode())
+                        "--image-source=" + images.mode())
                 .filter(word -> !word.isEmpty())
                 .toList();
     }

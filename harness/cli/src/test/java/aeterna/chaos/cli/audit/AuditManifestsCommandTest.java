@@ -47,7 +47,7 @@ class AuditManifestsCommandTest {
     @CsvSource({
         "'', 'profile recommended on three-zones: 0 findings, all of them known issues'",
         "--profile as-documented, 'profile as-documented on two-zones: 16 findings, all of them known issues'",
-        "--profile as-documented --topology three-zones --images real, 'on three-zones: 11 findings, all of them known issues'"
+        "--profile as-documented --topology three-zones --image-source real, 'on three-zones: 11 findings, all of them known issues'"
     })
     void whatIsKnownIsListedWithItsReason(String options, String last) {
         assertThat(audit(Path.of(""), options)).isZero();
@@ -106,7 +106,7 @@ class AuditManifestsCommandTest {
         "--profile as-documentd, profile 'as-documentd', Did you mean as-documented?",
         "--topology two-zone, unknown topology 'two-zone', Did you mean two-zones?",
         "--timers tunned, unknown node timers 'tunned', Did you mean tuned?",
-        "--images reel, unknown image mode 'reel', Did you mean real?",
+        "--image-source reel, unknown image mode 'reel', Did you mean real?",
         "--flavour postgress=real, component 'postgress', Did you mean postgres?",
         "--flavour postgres=reel, unknown flavour 'reel' for postgres, Did you mean real?",
         "--flavor postgres, value for option '--flavor', --help shows",

@@ -26,7 +26,7 @@ record NodeFallback(Blueprint blueprint, Progress progress) {
                     .filter(any -> node.flavour() == Image.Flavour.REAL && started.get() && nodesMayHaveCaused(failed))
                     .orElseThrow(() -> failed);
             progress.report(node.reference() + " does not work on this machine: " + failed.getMessage());
-            progress.report("using this project's node image instead; --images local-node selects it at once");
+            progress.report("using this project's node image instead; --image-source local-node selects it at once");
             return attempt.make(ours.get(), () -> {});
         }
     }

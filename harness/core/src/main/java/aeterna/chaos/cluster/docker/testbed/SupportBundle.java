@@ -50,7 +50,7 @@ final class SupportBundle {
         add("problem.txt", () -> failed.getMessage() + "\nnode image: " + node.reference() + "\n");
         var alternative = node.flavour() == Image.Flavour.REAL
                 ? " To use this project's node image instead of " + node.reference()
-                        + ", repeat the command with `--images local-node` (Maven: -Dchaos.images=local-node)."
+                        + ", repeat the command with `--image-source local-node` (Maven: -Dchaos.images=local-node)."
                 : "";
         return new Problem(failed.getMessage(), failed.remedy() + alternative + " " + write(zip), failed);
     }
