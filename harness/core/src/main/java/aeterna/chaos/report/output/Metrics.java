@@ -12,6 +12,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** A run's verdicts, recovery times and requests in Prometheus' text format. Times are seconds. */
 final class Metrics {
@@ -42,7 +43,12 @@ final class Metrics {
                 "1 if the scenario had its expected result, otherwise 0",
                 scenario,
                 series.asExpected() ? 1 : 0);
-        series.counted().forEach(history -> trial(history, scenario));
+        // A trial has one value for each metric, however many attempts it took.
+        series.counted().stream()
+                .collect(Collectors.groupingBy(
+                        history -> history.began().setting().trial().number()))
+                .values()
+                .forEach(attempts -> trial(new Series(attempts).decisive(), scenario));
     }
 
     private void trial(History history, Tags scenario) {
