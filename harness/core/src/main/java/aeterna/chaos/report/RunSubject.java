@@ -26,7 +26,7 @@ public record RunSubject(List<History> histories) {
         var release = setting.conditions().release();
         if (!release.product().isEmpty()) {
             return release.title()
-                    .map(title -> title + " (chart and values " + release.checksum() + ")")
+                    .map(title -> title + ", chart and values " + release.checksum())
                     .orElse("no " + release.product() + " release");
         }
         var images = setting.conditions().images().keySet();
