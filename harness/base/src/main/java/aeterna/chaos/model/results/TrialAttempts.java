@@ -84,9 +84,7 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
                         .isPresent());
     }
 
-    /**
-     * What may have caused an excused miss, and was spared by a HELD attempt, such as {@code the leader of db}. That attempt does not count.
-     */
+    /** A possible cause of an excused miss that a HELD attempt spared, such as {@code the leader of db}. It then does not count. */
     public Optional<String> sparedBy(History attempt) {
         if (attempt.judged().verdict() != Verdict.HELD) {
             return Optional.empty();
