@@ -129,6 +129,8 @@
                     <trimStackTrace>false</trimStackTrace>
                     <!-- One testbed, one scenario at a time: nothing here may run in parallel. -->
                     <forkCount>1</forkCount>
+                    <!-- After a signal, the rollback and the report may take longer than the default of 30 s. -->
+                    <forkedProcessExitTimeoutInSeconds>120</forkedProcessExitTimeoutInSeconds>
                     <!-- As in ./chaos: the optimizing compiler takes CPU from the testbed that is being measured. -->
                     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.language=en</argLine>
                     <environmentVariables>

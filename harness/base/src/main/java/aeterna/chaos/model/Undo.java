@@ -48,6 +48,13 @@ public sealed interface Undo {
         }
     }
 
+    /** Remove the harness's taint from nodes. */
+    record Untaint(SortedSet<String> nodes) implements Undo {
+        public Untaint {
+            nodes = new TreeSet<>(nodes);
+        }
+    }
+
     /** Remove the traffic rules and helper processes with that tag from all nodes and pods. */
     record ClearTraffic(String tag) implements Undo {}
 

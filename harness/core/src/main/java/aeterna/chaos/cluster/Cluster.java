@@ -255,6 +255,11 @@ public interface Cluster extends AutoCloseable {
     /** Cordons or uncordons a node. Idempotent. */
     void cordon(String node, boolean cordoned);
 
+    /** Adds or removes the harness's {@code NoSchedule} taint. Idempotent. */
+    default void taint(String node, boolean tainted) {
+        throw new Problem("nodes cannot be changed in this cluster", "Use a testbed created by `./chaos up`.");
+    }
+
     /** Keeps the kubelet from starting the containers of a pod, and labels the pod with the tag. */
     default void failPod(PodStatus pod, String tag) {
         throw new Problem("pods cannot be changed in this cluster", "Use a testbed created by `./chaos up`.");

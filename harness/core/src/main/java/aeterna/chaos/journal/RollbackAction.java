@@ -64,6 +64,11 @@ record RollbackAction(Needs needs, Consumer<Testbed> act) {
                     Needs.API,
                     step.nodes(),
                     (testbed, nodes) -> nodes.forEach(node -> testbed.cluster().cordon(node, false)));
+        } else if (undo instanceof Undo.Untaint step) {
+            return onNodes(
+                    Needs.API,
+                    step.nodes(),
+                    (testbed, nodes) -> nodes.forEach(node -> testbed.cluster().taint(node, false)));
         } else if (undo instanceof Undo.ResumeKubelet step) {
             return onMachines(Needs.INSIDE, step.nodes(), (machines, nodes) -> machines.suspendKubelet(nodes, false));
         } else if (undo instanceof Undo.RestoreObjects step) {

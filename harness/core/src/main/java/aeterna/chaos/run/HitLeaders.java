@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,8 +23,9 @@ final class HitLeaders {
         var fault = injection.get().at();
         var hit = injection.get().planned().hit();
         var hitByName = new HashMap<String, Boolean>();
-        history.all(Entry.PodSeen.class)
-                .filter(pod -> pod.at() <= fault)
+        Pods.at(history, fault)
+                .byUid()
+                .values()
                 .forEach(pod -> hitByName.put(
                         StringUtils.substringAfter(pod.pod(), "/"),
                         hit.pods().contains(pod.pod()) || hit.nodes().contains(pod.node())));

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
@@ -32,7 +32,7 @@ public final class Runner {
     private final Timekeeper time;
     private final Journal journal;
     private final HistoryFile histories;
-    private final Function<Trial, RunContext> runContext;
+    private final BiFunction<Experiment, Trial, RunContext> runContext;
     private final Repetition repetition;
     private final Progress progress;
     private final boolean dry;
@@ -63,7 +63,7 @@ public final class Runner {
             HistoryFile histories,
             RunContext runContext,
             Progress progress) {
-        this(testbed, time, journal, histories, trial -> runContext, progress, Repetition.NONE);
+        this(testbed, time, journal, histories, (experiment, trial) -> runContext, progress, Repetition.NONE);
     }
 
     /**
@@ -77,7 +77,7 @@ public final class Runner {
             Timekeeper time,
             Journal journal,
             HistoryFile histories,
-            Function<Trial, RunContext> runContext,
+            BiFunction<Experiment, Trial, RunContext> runContext,
             Progress progress,
             Repetition repetition) {
         this(
@@ -99,7 +99,7 @@ public final class Runner {
             Timekeeper time,
             Journal journal,
             HistoryFile histories,
-            Function<Trial, RunContext> runContext,
+            BiFunction<Experiment, Trial, RunContext> runContext,
             Progress progress,
             Repetition repetition,
             boolean dry,
@@ -234,7 +234,7 @@ public final class Runner {
     }
 
     private Result runAttempt(Experiment experiment, Trial trial) {
-        var context = runContext.apply(trial).fitting(experiment);
+        var context = runContext.apply(experiment, trial).fitting(experiment);
         var result = execute(new Run(
                 experiment.lowered(context.load()), testbed, time, journal, histories, context, progress, stops));
         // Build tools print a result and its exception, and only the finished history is masked.

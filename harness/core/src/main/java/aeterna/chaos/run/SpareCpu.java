@@ -53,15 +53,16 @@ public final class SpareCpu {
         return Optional.of(new RunEvent.CpuShortage(now, cpus, idle, needed, response));
     }
 
-    /** The idle CPUs that a failover wants before rates of that percentage are halved. Only the first halving costs no time. */
-    static double wanted(int percent) {
-        return percent == ExperimentConditions.FULL_RATE ? NEEDED_AT_FULL_RATE : NEEDED;
+    /** The idle CPUs that an experiment wants before rates of that percentage are halved. Only the first halving costs no time. */
+    static double wanted(Experiment experiment, int percent) {
+        return (percent == ExperimentConditions.FULL_RATE ? NEEDED_AT_FULL_RATE : NEEDED)
+                + experiment.fault().hostCpus();
     }
 
-    /** Whether any failover would probably have had enough CPU at twice the rates of that attempt. True if that is unknown. */
-    public static boolean allowsDoubling(History attempt) {
+    /** Whether the next experiment would probably have enough CPU at twice the rates of that attempt. True if that is unknown. */
+    public static boolean allowsDoubling(History attempt, Experiment next) {
         var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
-        return loads.size() < LEAST_SAMPLES || idle(loads) >= wanted(2 * attempt.fittedPercent()) + DOUBLING;
+        return loads.size() < LEAST_SAMPLES || idle(loads) >= wanted(next, 2 * attempt.fittedPercent()) + DOUBLING;
     }
 
     private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {

@@ -74,9 +74,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
 
     /** The higher demand only lowers the load. It never makes a host count as overloaded. */
     private double wantedCpus() {
-        return load.mayFall()
-                ? SpareCpu.wanted(load.percent()) + experiment.fault().hostCpus()
-                : SpareCpu.NEEDED;
+        return load.mayFall() ? SpareCpu.wanted(experiment, load.percent()) : SpareCpu.NEEDED;
     }
 
     /** Decided before the injection, so that the load cannot depend on the outcome. */

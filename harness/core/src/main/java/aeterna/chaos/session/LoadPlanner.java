@@ -7,6 +7,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent.ShortageResponse;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.SpareCpu;
 import java.util.List;
@@ -25,7 +26,7 @@ final class LoadPlanner {
         this.attempts = attempts;
     }
 
-    LoadLevel next(Setting setting, StackVersion version) {
+    LoadLevel next(Experiment experiment, Setting setting, StackVersion version) {
         if (trials.rate().isPresent()) {
             return LoadLevel.UNCHANGED;
         }
@@ -42,7 +43,7 @@ final class LoadPlanner {
         }
         int percent = last(attemptsAt(scenario, version))
                 .map(own -> own.fittedPercent() / (own.metShortageWith(ShortageResponse.LOWER) ? 2 : 1))
-                .orElseGet(() -> firstGuess(version));
+                .orElseGet(() -> firstGuess(experiment, version));
         return level(
                 setting,
                 percent,
@@ -77,9 +78,9 @@ final class LoadPlanner {
     }
 
     /** The previous experiment's rate, or twice that if it left enough CPU. A brief shortage then does not last. */
-    private int firstGuess(StackVersion version) {
+    private int firstGuess(Experiment experiment, StackVersion version) {
         return last(attempts.apply(version).stream())
-                .map(previous -> previous.fittedPercent() * (SpareCpu.allowsDoubling(previous) ? 2 : 1))
+                .map(previous -> previous.fittedPercent() * (SpareCpu.allowsDoubling(previous, experiment) ? 2 : 1))
                 .map(percent -> Math.min(ExperimentConditions.FULL_RATE, percent))
                 .orElse(ExperimentConditions.FULL_RATE);
     }

@@ -11,6 +11,7 @@ import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.observe.PodInspection;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.Repetition;
@@ -154,7 +155,7 @@ public final class ScenarioRuns {
                         time,
                         tested.journal(),
                         record.histories(),
-                        trial -> prepare(record.setting(setting, trial)),
+                        (experiment, trial) -> prepare(experiment, record.setting(setting, trial)),
                         progress,
                         missing)
                 .stoppedBy(tested.stopConditions())
@@ -195,7 +196,7 @@ public final class ScenarioRuns {
                         time,
                         tested.journal(),
                         repeat.histories().masking(tested.setup().mask()),
-                        trial -> context(
+                        (experiment, trial) -> context(
                                 setting.with(trial, setting.seed()),
                                 repeat.trial().folder(),
                                 LoadPlanner.sameAs(setting)),
@@ -211,13 +212,13 @@ public final class ScenarioRuns {
     }
 
     /** After an excused miss, it first undoes the moves of pods and leaders that would make the next attempt easier. */
-    private RunContext prepare(Setting setting) {
+    private RunContext prepare(Experiment experiment, Setting setting) {
         Series.of(attempts(deployed())).stream()
                 .filter(series -> series.scenario().equals(setting.scenario()))
                 .map(series -> series.attemptsAt(setting.trial().number()))
                 .filter(TrialAttempts::open)
-                .forEach(trial -> tested.restorePlacement(trial.slowFailovers()));
-        return context(setting, record.earlier(deployed()).folder(), loads.next(setting, deployed()));
+                .forEach(tested::restorePlacement);
+        return context(setting, record.earlier(deployed()).folder(), loads.next(experiment, setting, deployed()));
     }
 
     private RunContext context(Setting setting, RunDirectory folder, LoadLevel load) {

@@ -4,7 +4,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.run.StopConditions;
 import aeterna.chaos.session.parts.GracefulEnd;
@@ -14,7 +14,6 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.workload.RunLedger;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -95,9 +94,9 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
         return Optional.ofNullable(lost).map(setup.mask()::of);
     }
 
-    /** Spreads the replicas again, and makes those pods the leaders again where the stack can do that. */
-    void restorePlacement(List<RunEvent.LeaderHit> leaders) {
-        repair.restorePlacement(stack, leaders, ledger);
+    /** Moves pods and leaders back to where they were in an excused attempt. */
+    void restorePlacement(TrialAttempts trial) {
+        repair.restorePlacement(stack, trial, ledger);
     }
 
     /** Removes the stack with its data, and deploys it again. A signal interrupts this. */

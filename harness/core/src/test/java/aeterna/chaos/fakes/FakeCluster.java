@@ -76,6 +76,9 @@ public final class FakeCluster implements Cluster, PodProcesses {
     /** What happens when something is applied. */
     public Consumer<String> applied = manifest -> {};
 
+    /** What happens when the pod of that name is evicted. */
+    public Consumer<String> evicted = pod -> {};
+
     /** What happens when a manifest is deleted. */
     public Consumer<String> deleted = manifest -> {};
 
@@ -376,6 +379,11 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
+    public void taint(String node, boolean tainted) {
+        acts.add((tainted ? "taint " : "untaint ") + node);
+    }
+
+    @Override
     public Eviction dryRunEvict(String namespace, String pod, String uid) {
         return new Eviction(Eviction.Decision.ACCEPTED, "");
     }
@@ -383,6 +391,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public Eviction evict(String namespace, String pod, String uid) {
         acts.add("evict " + namespace + "/" + pod);
+        evicted.accept(pod);
         return new Eviction(Eviction.Decision.ACCEPTED, "");
     }
 

@@ -103,7 +103,7 @@ public final class Rig {
                 time,
                 journal,
                 histories,
-                trial -> new RunContext(
+                (experiment, trial) -> new RunContext(
                         setting.with(trial, seed),
                         observers,
                         unserved,

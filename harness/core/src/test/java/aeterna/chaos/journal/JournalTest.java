@@ -77,6 +77,8 @@ class JournalTest {
                 new Undo.RollBackRelease("an earlier cluster", "web", "shop", 1, Duration.ofMinutes(1), false),
                 new Undo.RestoreObjects("abcd"),
                 new Undo.UndoCommand("an earlier cluster", "false", ".", "shop", Duration.ofMinutes(1)),
+                // PodReturnTest applies it.
+                new Undo.Untaint(new TreeSet<>(Set.of("a node of an earlier testbed"))),
                 // OrderedInstallationTest applies it.
                 new Undo.RemovePatchedStack("shop"),
                 // CustomFaultTest applies one.

@@ -146,8 +146,8 @@ class FurtherAttemptsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, HELD", "false, VOID"})
-    void aRepeatedDrainCountsOnlyIfTheNodeHasItsPodsAgain(boolean podsAreBack, Verdict verdict) {
+    @CsvSource({"true, false, HELD", "false, false, VOID", "true, true, HELD", "false, true, VOID"})
+    void aRepeatedDrainCountsOnlyIfTheNodeHasAllItsPodsAgain(boolean podsAreBack, boolean failover, Verdict verdict) {
         var trials =
                 new JudgedTrials("run", "Drain.node").as(new Trial(1, 1, 1)).starved();
         trials.as(new Trial(1, 1, 2)).recovered(500).as(new Trial(1, 1, 3)).recovered(500);
@@ -156,7 +156,11 @@ class FurtherAttemptsTest {
             var node = first || podsAreBack ? "node-1" : "node-2";
             var entries = new ArrayList<>(attempt.entries());
             entries.add(1, new Entry.PodSeen(1, "shop/web-0", "a", 0, "StatefulSet/web", node, true, false));
-            entries.add(2, Histories.injecting(2));
+            entries.add(2, new Entry.PodSeen(1, "shop/web-1", "b", 0, "StatefulSet/web", "node-1", true, false));
+            entries.add(3, Histories.injecting(2));
+            if (failover) {
+                entries.add(4, new RunEvent.LeaderHit(3, "web", "web-1", Optional.of(ofSeconds(18))));
+            }
             return new History(entries);
         });
 

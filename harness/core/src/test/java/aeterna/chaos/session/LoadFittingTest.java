@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
+import aeterna.chaos.fault.Together;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.model.Expectation;
@@ -81,7 +82,11 @@ class LoadFittingTest {
                 false,
                 rate);
         return new LoadPlanner(trials, of -> of == StackVersion.RELEASE ? release : reference)
-                .next(Histories.began(scenario, Trial.ONLY, Expectation.held()).setting(), version);
+                .next(
+                        rig.experiment().inject(rig.fault),
+                        Histories.began(scenario, Trial.ONLY, Expectation.held())
+                                .setting(),
+                        version);
     }
 
     private Workload clients(int percent) {
@@ -150,6 +155,20 @@ class LoadFittingTest {
         busyUntil = rig.time.nanos() + ofSeconds(busySeconds).toNanos();
         assertThat(run(cpus, same -> same).history().fittedPercent()).isLessThan(100);
         assertThat(next("Other.one", StackVersion.RELEASE).percent()).isEqualTo(next);
+    }
+
+    @Test
+    void aFaultThatNeedsCpuDoesNotStartAtARateThatLeavesItNone() {
+        rig.fault.using(0.5);
+        run(0.2, same -> same);
+        assertThat(rates()).isEqualTo("100 50");
+        assertThat(next("Other.one", StackVersion.RELEASE).percent()).isEqualTo(50);
+    }
+
+    @Test
+    void combinedFaultsNeedTheCpuOfAllTheirParts() {
+        rig.fault.using(0.5);
+        assertThat(Together.of(rig.fault, rig.fault).hostCpus()).isEqualTo(1);
     }
 
     @Test

@@ -1,18 +1,14 @@
 package aeterna.chaos.model.results;
 
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -89,7 +85,7 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
         if (attempt.judged().verdict() != Verdict.HELD) {
             return Optional.empty();
         }
-        return slowFailovers().isEmpty() ? sparedWorkload(attempt) : sparedLeader(attempt);
+        return sparedLeader(attempt).or(() -> sparedWorkload(attempt));
     }
 
     private Optional<String> sparedLeader(History attempt) {
@@ -103,32 +99,16 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
                 .map(component -> "the leader of " + component);
     }
 
-    /** A node fault moves pods away, so the same nodes can be empty the next time. */
     private Optional<String> sparedWorkload(History attempt) {
-        var hit = workloadsOnHitNodes(attempt);
-        return excused().stream()
-                .filter(earlier -> hitNodes(earlier).equals(hitNodes(attempt)))
-                .flatMap(earlier -> workloadsOnHitNodes(earlier).stream())
-                .filter(workload -> !hit.contains(workload))
+        return placements().stream()
+                .flatMap(earlier -> earlier.sparedIn(Placement.of(attempt)).stream())
                 .findFirst()
-                .map(workload -> "the pods of " + workload);
+                .map(workload -> "pods of " + workload);
     }
 
-    private static Set<String> hitNodes(History attempt) {
-        return attempt.injection()
-                .<Set<String>>map(fault -> fault.planned().hit().nodes())
-                .orElse(Set.of());
-    }
-
-    private static List<String> workloadsOnHitNodes(History attempt) {
-        var fault = attempt.injectedAt().orElse(Long.MIN_VALUE);
-        var nodes = hitNodes(attempt);
-        var latest = new LinkedHashMap<String, Entry.PodSeen>();
-        attempt.all(Entry.PodSeen.class).filter(pod -> pod.at() <= fault).forEach(pod -> latest.put(pod.uid(), pod));
-        return latest.values().stream()
-                .filter(pod -> pod.ready() && !pod.gone() && !pod.owner().isEmpty() && nodes.contains(pod.node()))
-                .map(pod -> PodOwners.controller(pod.owner()))
-                .toList();
+    /** Where the pods ran in each excused attempt. */
+    public List<Placement> placements() {
+        return excused().stream().map(Placement::of).toList();
     }
 
     private Stream<History> evidence() {

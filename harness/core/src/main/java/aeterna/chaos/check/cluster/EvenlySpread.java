@@ -4,6 +4,7 @@ import aeterna.chaos.model.Entry.PodSeen;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Zone;

@@ -3,6 +3,7 @@ package aeterna.chaos.check.cluster;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 

@@ -3,6 +3,7 @@ package aeterna.chaos.check.cluster;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;

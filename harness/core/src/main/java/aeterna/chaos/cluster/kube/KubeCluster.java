@@ -333,6 +333,11 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
+    public void taint(String node, boolean tainted) {
+        change("change the taints of " + node, () -> NodeTaint.set(client, node, tainted));
+    }
+
+    @Override
     public void failPod(PodStatus pod, String tag) {
         change("fail the pod " + pod.id(), () -> new FailedPods(client).fail(pod, tag));
     }

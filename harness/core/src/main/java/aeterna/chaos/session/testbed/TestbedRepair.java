@@ -5,6 +5,8 @@ import aeterna.chaos.journal.ResidueAudit;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
+import aeterna.chaos.model.results.Placement;
+import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.MovesLeader;
 import aeterna.chaos.time.Timekeeper;
@@ -97,9 +99,25 @@ public final class TestbedRepair {
         return setup.replace();
     }
 
-    /** Prepares a further attempt. A failure is tolerated, because an attempt that spares one of those leaders does not count. */
-    public void restorePlacement(ComponentStack stack, List<RunEvent.LeaderHit> leaders, RunLedger ledger) {
+    /** Prepares a further attempt. A failure is tolerated, because an attempt that spares those pods or leaders does not count. */
+    public void restorePlacement(ComponentStack stack, TrialAttempts trial, RunLedger ledger) {
         var disturbing = tell.andThen(step -> ledger.disturbed());
+        even(stack, disturbing);
+        trial.placements().forEach(earlier -> returnPods(earlier, disturbing));
+        returnLeaders(stack, trial.slowFailovers(), disturbing);
+    }
+
+    private void returnPods(Placement earlier, Consumer<String> disturbing) {
+        try {
+            new PodReturn(setup.testbed(), leftovers.journal(), time, earlier).carryOut(disturbing);
+        } catch (InterruptedException stopped) {
+            throw interrupted(stopped);
+        } catch (RuntimeException failed) {
+            tell.accept("the pods could not be moved back: " + Words.of(failed));
+        }
+    }
+
+    private void returnLeaders(ComponentStack stack, List<RunEvent.LeaderHit> leaders, Consumer<String> disturbing) {
         for (var component : stack.components()) {
             if (component instanceof MovesLeader movable) {
                 leaders.stream()
@@ -116,7 +134,6 @@ public final class TestbedRepair {
                         });
             }
         }
-        even(stack, disturbing);
     }
 
     private Optional<String> notLeading(MovesLeader component, String pod) {

@@ -1,8 +1,6 @@
-package aeterna.chaos.check.cluster;
+package aeterna.chaos.model;
 
 import aeterna.chaos.model.Entry.PodSeen;
-import aeterna.chaos.model.History;
-import aeterna.chaos.model.PodOwners;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,22 +10,22 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The pods that exist at one time, according to the watch events until then. */
-record Pods(Map<String, PodSeen> byUid) {
+public record Pods(Map<String, PodSeen> byUid) {
     /** The pods at that moment, events of that very moment included. */
-    static Pods at(History history, long moment) {
+    public static Pods at(History history, long moment) {
         var pods = new Pods(new LinkedHashMap<>());
         history.all(PodSeen.class).filter(pod -> pod.at() <= moment).forEach(pods::apply);
         return pods;
     }
 
     /** The watch events after one moment, up to and including another. */
-    static List<PodSeen> changes(History history, long after, long until) {
+    public static List<PodSeen> changes(History history, long after, long until) {
         return history.all(PodSeen.class)
                 .filter(pod -> pod.at() > after && pod.at() <= until)
                 .toList();
     }
 
-    void apply(PodSeen pod) {
+    public void apply(PodSeen pod) {
         if (pod.gone()) {
             byUid.remove(pod.uid());
         } else {
@@ -36,21 +34,21 @@ record Pods(Map<String, PodSeen> byUid) {
     }
 
     /** The Ready pods of a Deployment or StatefulSet. */
-    List<PodSeen> ready(String workload) {
+    public List<PodSeen> ready(String workload) {
         return byUid.values().stream()
                 .filter(pod -> workload(pod).equals(workload) && pod.ready())
                 .toList();
     }
 
     /** The number of the workload's Ready pods outside these nodes. */
-    int readyOff(Collection<String> nodes, String workload) {
+    public int readyOff(Collection<String> nodes, String workload) {
         return (int) ready(workload).stream()
                 .filter(pod -> !nodes.contains(pod.node()))
                 .count();
     }
 
     /** The names of the selected pods, in order. */
-    TreeSet<String> names(Predicate<PodSeen> selected) {
+    public TreeSet<String> names(Predicate<PodSeen> selected) {
         return byUid.values().stream()
                 .filter(selected)
                 .map(PodSeen::pod)
@@ -61,7 +59,7 @@ record Pods(Map<String, PodSeen> byUid) {
      * The name of the Deployment or StatefulSet that a pod belongs to; a Deployment owns its pods through a
      * ReplicaSet, named after it and a hash.
      */
-    static String workload(PodSeen pod) {
+    public static String workload(PodSeen pod) {
         return PodOwners.controller(pod.owner());
     }
 }
