@@ -96,9 +96,7 @@ class LayersTest {
             "wiring.Session", "session",
             "wiring.RunRequest", "session",
             "client.TemplateEndpoint", "client.http",
-            "client.ExpectedAnswer", "client.http",
-            "client.CacheEndpoint", "client.redis",
-            "client.SqlEndpoint", "client.postgres");
+            "client.ExpectedAnswer", "client.http");
 
     private static JavaClasses harness;
 

@@ -1,7 +1,6 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.client.EndpointSpec.Credentials;
-import aeterna.chaos.client.redis.RedisRegisters;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.net.InetSocketAddress;

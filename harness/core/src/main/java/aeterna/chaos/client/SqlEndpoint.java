@@ -3,10 +3,6 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.client.postgres.PostgresPublications;
-import aeterna.chaos.client.postgres.PostgresTransactions;
-import aeterna.chaos.client.postgres.SqlLookup;
-import aeterna.chaos.client.postgres.SqlRegisters;
 import aeterna.chaos.model.Op;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -5,6 +5,7 @@ import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.client.RedisRegisters;
 import aeterna.chaos.client.RegisterReply;
 import aeterna.chaos.client.RegisterRequest;
 import aeterna.chaos.client.RegisterStore;

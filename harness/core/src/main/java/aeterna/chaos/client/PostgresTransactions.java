@@ -1,9 +1,5 @@
-package aeterna.chaos.client.postgres;
+package aeterna.chaos.client;
 
-import aeterna.chaos.client.JdbcTransactions;
-import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.SqlEndpoint;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.SqlIsolation;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -12,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Transactions in PostgreSQL. */
-public final class PostgresTransactions extends JdbcTransactions {
+final class PostgresTransactions extends JdbcTransactions {
     private final SqlEndpoint endpoint;
 
     public PostgresTransactions(SqlEndpoint endpoint) {

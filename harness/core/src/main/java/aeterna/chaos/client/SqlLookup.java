@@ -1,8 +1,5 @@
-package aeterna.chaos.client.postgres;
+package aeterna.chaos.client;
 
-import aeterna.chaos.client.KeyLookup;
-import aeterna.chaos.client.SqlEndpoint;
-import aeterna.chaos.client.Timeouts;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Looks keys up on the PostgreSQL instance that a new connection reaches, which may be a standby. */
-public record SqlLookup(SqlEndpoint endpoint, Duration timeout) implements KeyLookup {
+record SqlLookup(SqlEndpoint endpoint, Duration timeout) implements KeyLookup {
     private static final String UNDEFINED_TABLE = "42P01";
 
     @Override

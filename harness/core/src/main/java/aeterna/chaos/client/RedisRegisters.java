@@ -1,12 +1,5 @@
-package aeterna.chaos.client.redis;
+package aeterna.chaos.client;
 
-import aeterna.chaos.client.CacheEndpoint;
-import aeterna.chaos.client.IdleConnections;
-import aeterna.chaos.client.RegisterReply;
-import aeterna.chaos.client.RegisterRequest;
-import aeterna.chaos.client.RegisterStore;
-import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.KeyOp;
 import java.time.Duration;
 import java.util.List;

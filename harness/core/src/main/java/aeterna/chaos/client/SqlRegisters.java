@@ -1,11 +1,5 @@
-package aeterna.chaos.client.postgres;
+package aeterna.chaos.client;
 
-import aeterna.chaos.client.IdleConnections;
-import aeterna.chaos.client.RegisterReply;
-import aeterna.chaos.client.RegisterRequest;
-import aeterna.chaos.client.RegisterStore;
-import aeterna.chaos.client.SqlEndpoint;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyFunction;
 import java.sql.Connection;
@@ -13,7 +7,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /** Registers as rows of a PostgreSQL table. Each operation is one statement in its own transaction. */
-public record SqlRegisters(SqlEndpoint endpoint) implements RegisterStore {
+record SqlRegisters(SqlEndpoint endpoint) implements RegisterStore {
     public static final String TABLE = "chaos_register";
 
     private static final String UNDEFINED_TABLE = "42P01";

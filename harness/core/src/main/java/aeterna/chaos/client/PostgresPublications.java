@@ -1,6 +1,5 @@
-package aeterna.chaos.client.postgres;
+package aeterna.chaos.client;
 
-import aeterna.chaos.client.SqlEndpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -8,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds the publications that include every new table. DDL is not replicated, so its first row stops their subscribers. */
-public final class PostgresPublications {
+final class PostgresPublications {
     private PostgresPublications() {}
 
     public static Optional<String> risk(Connection database) throws SQLException {
