@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The first worlds of {@code ./chaos bench judge}, and the shrunk test cases that it printed. */
 class GeneratedWorldsTest {
     /** {@code .ci/full} judges more. */
-    private static final int WORLDS = 250;
+    private static final int WORLDS = 60;
 
     @Test
     void verdictsMatchTheGroundTruthAndWorseNeverPasses() {
