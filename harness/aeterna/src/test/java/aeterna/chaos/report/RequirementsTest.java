@@ -3,7 +3,6 @@ package aeterna.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Printed;
@@ -241,8 +240,8 @@ class RequirementsTest {
 
     @Test
     void theLoadIsThatOfTheAttemptsWithAFault() {
-        var client = FakeService.client("w", Duration.ofMillis(100));
-        var slow = FakeService.client("r", Duration.ofMillis(500));
+        var client = Histories.writer("w", Duration.ofMillis(100));
+        var slow = Histories.writer("r", Duration.ofMillis(500));
         var one = new Histories().client(client).act(1_000).history();
         var two = new Histories().client(client).client(slow).act(1_000).history();
         var unhit = new Histories().client(slow).history();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.aeterna.PartialStack;
 import aeterna.chaos.aeterna.StackWorld;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeWorld.Sabotage;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.history.HistoryFile;
@@ -59,7 +59,7 @@ abstract class ScenarioContract {
                     .changing(real -> real.steadyWhen(rig.check("everything ready"))
                             .beginWhen()
                             .injectWhen()
-                            .under(rig.service.writes(FakeService.client("write new", Rig.SPACING)))
+                            .under(rig.service.writes(Histories.writer("write new", Rig.SPACING)))
                             .surge()
                             .watchedBy()
                             .timeout(Duration.ofSeconds(20)));

@@ -165,4 +165,9 @@ public final class Histories {
     private static long nanos(long millis) {
         return Duration.ofMillis(millis).toNanos();
     }
+
+    /** A writing client with a deadline of one second. */
+    public static Client writer(String name, Duration spacing) {
+        return new Client(name, Op.Kind.WRITE, Op.Connection.NEW, spacing, Duration.ofSeconds(1), 100);
+    }
 }

@@ -20,11 +20,13 @@ import java.util.stream.Stream;
 /**
  * A part of this program that runs in an image.
  *
+ * @param anchor the name of a class in the module that has these packages, apart from those of the model
  * @param packages the names below {@code aeterna.chaos}; subpackages are included
  * @param libraries the names of their jars, without versions
  * @param drivers a module that is included if it is on the class path
  */
-public record ProgramPart(List<String> packages, List<String> libraries, Optional<DriverModule> drivers) {
+public record ProgramPart(
+        String anchor, List<String> packages, List<String> libraries, Optional<DriverModule> drivers) {
     private static final String ROOT = "aeterna/chaos/";
 
     public ProgramPart {
@@ -39,11 +41,15 @@ public record ProgramPart(List<String> packages, List<String> libraries, Optiona
      */
     public record DriverModule(String anchor, List<String> libraries) {
         Optional<Class<?>> find() {
-            try {
-                return Optional.of(Class.forName(anchor, false, ProgramPart.class.getClassLoader()));
-            } catch (ClassNotFoundException absent) {
-                return Optional.empty();
-            }
+            return load(anchor);
+        }
+    }
+
+    private static Optional<Class<?>> load(String name) {
+        try {
+            return Optional.of(Class.forName(name, false, ProgramPart.class.getClassLoader()));
+        } catch (ClassNotFoundException absent) {
+            return Optional.empty();
         }
     }
 
@@ -82,11 +88,11 @@ public record ProgramPart(List<String> packages, List<String> libraries, Optiona
         }
     }
 
-    /** The classes by their names in a jar. Only the core, the base and the drivers change the image's tag. */
+    /** The classes by their names in a jar. Only the clients, the model and the drivers change the image's tag. */
     private Map<String, byte[]> classes() {
         var classes = new TreeMap<String, byte[]>();
         var directories = packages.stream().map(name -> ROOT + name).toList();
-        Stream.of(ProgramPart.class, Problem.class)
+        Stream.concat(load(anchor).stream(), Stream.of(Problem.class))
                 .map(ProgramPart::location)
                 .distinct()
                 .forEach(place -> classes.putAll(files(place, directories, ".class")));

@@ -264,8 +264,9 @@ public final class Recipes {
     }
 
     private static ProgramPart programPart(Yaml value) {
-        value.only(Set.of("packages", "libraries", "drivers"));
+        value.only(Set.of("anchor", "packages", "libraries", "drivers"));
         return new ProgramPart(
+                value.get("anchor").text(),
                 value.get("packages").list().stream().map(Yaml::text).toList(),
                 value.get("libraries").list().stream().map(Yaml::text).toList(),
                 value.at("drivers").map(module -> {

@@ -2,7 +2,6 @@ package aeterna.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
 import aeterna.chaos.model.StepEvent;
@@ -23,11 +22,11 @@ class ChainedOutagesTest {
                 .act(9_950)
                 .add(new StepEvent.StepBegan(Duration.ofMillis(9_950).toNanos(), 1, "kill one", planned, false))
                 .add(new StepEvent.StepBegan(Duration.ofSeconds(27).toNanos(), 2, "kill another", planned, false))
-                .client(FakeService.client("writer", SPACING))
+                .client(Histories.writer("writer", SPACING))
                 .ok(0, 100)
                 .fail(100, 300)
                 .ok(300, 900)
-                .client(FakeService.client("reader", SPACING))
+                .client(Histories.writer("reader", SPACING))
                 .ok(0, 10 * readerFailsAt)
                 .fail(10 * readerFailsAt, 450)
                 .ok(450, 900)

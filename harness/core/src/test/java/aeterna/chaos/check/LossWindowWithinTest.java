@@ -2,7 +2,6 @@ package aeterna.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Verdict;
@@ -12,7 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class LossWindowWithinTest {
-    private final Histories histories = new Histories().client(FakeService.client("w", Duration.ofMillis(100)));
+    private final Histories histories = new Histories().client(Histories.writer("w", Duration.ofMillis(100)));
 
     private Finding judge(Duration window) {
         return Promises.lossWindowWithin(window).judge(histories.history());

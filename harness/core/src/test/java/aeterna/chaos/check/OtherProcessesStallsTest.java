@@ -2,7 +2,6 @@ package aeterna.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Outage;
@@ -12,11 +11,11 @@ import org.junit.jupiter.api.Test;
 /** Clients in one process stall together, those in another do not. */
 class OtherProcessesStallsTest {
     private static final Client STALLED =
-            FakeService.client("stalled", Duration.ofMillis(20)).in("a");
+            Histories.writer("stalled", Duration.ofMillis(20)).in("a");
 
     /** An outage of a second, while the other client's process stands still at its beginning. */
     private static Outage outage(String process) {
-        var client = FakeService.client("one", Duration.ofMillis(20)).in(process);
+        var client = Histories.writer("one", Duration.ofMillis(20)).in(process);
         var history = new Histories()
                 .client(STALLED)
                 .ok(0, 45)

@@ -63,7 +63,7 @@ class OutagesTest {
 
     @Test
     void aStallInTheMiddleOfALongSilenceSaysNothingAgainstItsEdges() {
-        var client = FakeService.client("one", Duration.ofMillis(20));
+        var client = Histories.writer("one", Duration.ofMillis(20));
         var history = new Histories()
                 .client(client)
                 .act(990)
@@ -81,7 +81,7 @@ class OutagesTest {
 
     @Test
     void aStallDoesNotExcuseTheRoomThatHungRequestsFill() {
-        var client = FakeService.client("one", Duration.ofMillis(20));
+        var client = Histories.writer("one", Duration.ofMillis(20));
         var history = new Histories()
                 .client(client)
                 .act(990)
@@ -238,9 +238,9 @@ class OutagesTest {
     @Test
     void theWorstClientDecides() {
         var schedule = new Histories();
-        schedule.client(FakeService.client("new", Duration.ofMillis(100)));
+        schedule.client(Histories.writer("new", Duration.ofMillis(100)));
         schedule.ok(0, 20).act(2_000).fail(20, 30).ok(30, 120);
-        schedule.client(FakeService.client("reused", Duration.ofMillis(100)));
+        schedule.client(Histories.writer("reused", Duration.ofMillis(100)));
         schedule.ok(0, 20).fail(20, 90).ok(90, 120).end();
         var finding = judge(schedule.history());
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
@@ -326,7 +326,7 @@ class OutagesTest {
     void noClientNoActNoEndProveNothing() {
         assertThat(Reasons.full(judge(new Histories().act(1_000).end().history())))
                 .isEqualTo("no client ever ran");
-        var client = FakeService.client("c", Duration.ofMillis(100));
+        var client = Histories.writer("c", Duration.ofMillis(100));
         assertThat(judge(new Histories().client(client).ok(0, 50).end().history())
                         .verdict())
                 .isEqualTo(Verdict.VOID);
@@ -337,7 +337,7 @@ class OutagesTest {
 
     /** Its request {@code n} is due after {@code n} tenths of a second. */
     private static Histories everyTenthOfASecond() {
-        return new Histories().client(FakeService.client("c", Duration.ofMillis(100)));
+        return new Histories().client(Histories.writer("c", Duration.ofMillis(100)));
     }
 
     /** Two seconds and 20 requests of that. */
@@ -383,7 +383,7 @@ class OutagesTest {
     @Test
     void anOutageThatOutlastsItsFaultSaysSo() {
         var histories = new Histories()
-                .client(FakeService.client("one", Duration.ofMillis(20)))
+                .client(Histories.writer("one", Duration.ofMillis(20)))
                 .act(990)
                 .ok(0, 50)
                 .ops(50, 450, Op.Outcome.UNKNOWN, Duration.ofMillis(5))

@@ -2,7 +2,6 @@ package aeterna.chaos.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
@@ -206,7 +205,7 @@ class PodPromisesTest {
 
     @Test
     void scalingOutCountsFromTheLoad() {
-        histories.client(FakeService.client("load", Duration.ofMillis(50)));
+        histories.client(Histories.writer("load", Duration.ofMillis(50)));
         hit().api(100, "d", "node-4", true, false).api(101, "e", "node-5", true, false);
         histories.end(300_000);
         assertThatIs(scaled(180), Verdict.HELD, "from 3 to 5 replicas; the first new one was Ready after 100 s");
@@ -215,7 +214,7 @@ class PodPromisesTest {
 
     @Test
     void neverScalingOutIsBrokenOnlyAfterTheLimit() {
-        histories.client(FakeService.client("load", Duration.ofMillis(50)));
+        histories.client(Histories.writer("load", Duration.ofMillis(50)));
         hit().api(20, "a", "node-1", false, true).api(30, "d", "node-4", true, false);
         histories.end(300_000);
         assertThatIs(scaled(180), Verdict.BROKEN, "did not scale beyond the initial 3");

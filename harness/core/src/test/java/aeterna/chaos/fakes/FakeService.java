@@ -1,7 +1,6 @@
 package aeterna.chaos.fakes;
 
 import aeterna.chaos.model.Client;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
@@ -70,11 +69,6 @@ public final class FakeService {
     /** A client that writes every so often. */
     public Workload writes(Client client) {
         return new OpenLoop(client, this::connector, prefix -> List.of(new Found("the store", true, rows)));
-    }
-
-    /** A client with a deadline of one second. */
-    public static Client client(String name, Duration spacing) {
-        return new Client(name, Op.Kind.WRITE, Op.Connection.NEW, spacing, Duration.ofSeconds(1), 100);
     }
 
     private Connector connector() {

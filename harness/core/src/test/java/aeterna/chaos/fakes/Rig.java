@@ -127,8 +127,8 @@ public final class Rig {
         return Experiment.that("the fake survives")
                 .steadyWhen(check("everything ready"))
                 .under(
-                        service.writes(FakeService.client("write new", spacing)),
-                        service.writes(FakeService.client("write reused", spacing)))
+                        service.writes(Histories.writer("write new", spacing)),
+                        service.writes(Histories.writer("write reused", spacing)))
                 .promise(
                         Promises.servedAgainWithin(Duration.ofSeconds(30)),
                         Promises.redundantAgainWithin(Duration.ofMinutes(1)),

@@ -3,7 +3,6 @@ package aeterna.chaos.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.BlastRadius;
@@ -61,7 +60,7 @@ class HistoryFileTest {
         var seconds = Duration.ofSeconds(30);
         var latency = new ServiceLevels.Latency(20, seconds, seconds);
         return new Histories()
-                .client(FakeService.client("write", Duration.ofMillis(100)))
+                .client(Histories.writer("write", Duration.ofMillis(100)))
                 .ok(0, 2)
                 .fail(2, 3)
                 .acknowledged(4, 400, 410, "postgres-1", 1)

@@ -3,7 +3,7 @@ package aeterna.chaos.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.format.JsonText;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.ClientOrigin;
@@ -28,7 +28,7 @@ class StoredFieldsTest {
         "write read new, write, ''"
     })
     void aClientWithoutAnOriginGetsItFromItsName(String name, String endpoint, String place) {
-        assertThat(FakeService.client(name, SECOND).origin()).isEqualTo(new ClientOrigin(endpoint, place));
+        assertThat(Histories.writer(name, SECOND).origin()).isEqualTo(new ClientOrigin(endpoint, place));
     }
 
     @Test

@@ -122,7 +122,10 @@ class ImagesTest {
 
     @Test
     void aPartOfThisProgramComesWithItsLibraries() throws IOException {
-        RecipeFolder.plain(recipes, "part", "harness: {packages: [time], libraries: [slf4j-api]}");
+        RecipeFolder.plain(
+                recipes,
+                "part",
+                "harness: {anchor: aeterna.chaos.time.Clock, packages: [time], libraries: [slf4j-api]}");
         programs.when("docker build", invocation -> {
             assertThat(Path.of(last(invocation), "lib")).isDirectoryContaining("glob:**/aeterna-chaos.jar");
             assertThat(Path.of(last(invocation), "lib")).isDirectoryContaining("glob:**/slf4j-api-*.jar");

@@ -2,7 +2,6 @@ package aeterna.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -24,7 +23,7 @@ class SummaryTest {
     void hasExactlyTheShapeThatOthersReadByMachine() {
         var seconds = Duration.ofSeconds(30);
         var complete = new Histories()
-                .client(FakeService.client("w", Duration.ofMillis(100)))
+                .client(Histories.writer("w", Duration.ofMillis(100)))
                 .ok(0, 2)
                 .ops(2, 3, Outcome.UNKNOWN, Duration.ofSeconds(1))
                 .add(new Entry.FloorComputed(1, new Floor(List.of(new Floor.Part("lease", Duration.ofSeconds(15))))))

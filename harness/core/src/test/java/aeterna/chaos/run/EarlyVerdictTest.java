@@ -4,7 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Phase;
@@ -21,7 +21,7 @@ class EarlyVerdictTest extends RunnerRig {
         rig.fault.doing(() -> rig.service.fail(ofSeconds(seconds)));
         return Experiment.that("the fake survives")
                 .steadyWhen(rig.check("everything ready"))
-                .under(rig.service.writes(FakeService.client("PUT /", Duration.ofMillis(100))))
+                .under(rig.service.writes(Histories.writer("PUT /", Duration.ofMillis(100))))
                 .inject(rig.fault)
                 .promise(Promises.servedAgainWithin(ofSeconds(20)), Promises.noAcknowledgedWriteLost());
     }

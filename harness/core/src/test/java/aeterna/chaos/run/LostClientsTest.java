@@ -2,7 +2,7 @@ package aeterna.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class LostClientsTest extends RunnerRig {
     @Test
     void aRunWhoseClientsAreLostAtItsEndIsVoid() {
-        var clients = rig.service.writes(FakeService.client("far away", Duration.ofMillis(100)));
+        var clients = rig.service.writes(Histories.writer("far away", Duration.ofMillis(100)));
         Workload lostAtTheEnd = (time, recorder) -> {
             var running = clients.start(time, recorder);
             return new Workload.Running() {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.FakeFault;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
@@ -301,7 +301,7 @@ class NothingProvenTest extends RunnerRig {
     @Test
     void aLedgerThatCannotBeReadBack() {
         var unread = new OpenLoop(
-                FakeService.client("write new", Rig.SPACING),
+                Histories.writer("write new", Rig.SPACING),
                 () -> (key, deadline) -> Connector.Answer.ok("postgres-1", 1).now(),
                 prefix -> {
                     throw FakeTime.hanging();
@@ -352,7 +352,7 @@ class NothingProvenTest extends RunnerRig {
     @Test
     void aClientThatStopsWorking() {
         var quitting = new OpenLoop(
-                FakeService.client("quitter", Rig.SPACING),
+                Histories.writer("quitter", Rig.SPACING),
                 () -> (key, deadline) -> CompletableFuture.completedFuture(Connector.Answer.ok()),
                 Reader.none());
         var result = run(rig.experiment()

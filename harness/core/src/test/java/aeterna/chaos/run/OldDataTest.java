@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.fakes.FakeFault;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeTestbed;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fault.OneShotFault;
@@ -67,7 +67,7 @@ class OldDataTest {
             return Connector.Answer.ok().now();
         };
         return new OpenLoop(
-                FakeService.client(store + " write new", ofMillis(100)).expiring(declared),
+                Histories.writer(store + " write new", ofMillis(100)).expiring(declared),
                 () -> connector,
                 new Reader() {
                     @Override

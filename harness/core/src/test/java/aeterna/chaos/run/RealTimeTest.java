@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.FakeFault;
 import aeterna.chaos.fakes.FakeMachines;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeTestbed;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Expectation;
@@ -65,7 +65,7 @@ class RealTimeTest {
         return runner.run(Experiment.that("it survives")
                 .steadyWhen(SteadyCheck.named("everything ready", () -> new Look(true, "")))
                 .under(new OpenLoop(
-                        FakeService.client("read", Duration.ofMillis(50)),
+                        Histories.writer("read", Duration.ofMillis(50)),
                         () -> (key, deadline) -> CompletableFuture.completedFuture(Connector.Answer.ok()),
                         Reader.none()))
                 .abortUnless(abortUnless)

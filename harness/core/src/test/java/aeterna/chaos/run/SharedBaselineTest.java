@@ -4,7 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakeFault;
-import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Verdict;
@@ -37,7 +37,7 @@ class SharedBaselineTest {
 
     @Test
     void anotherClientNeedsAllOfIt() {
-        var other = rig.service.writes(FakeService.client("other", Rig.SPACING));
+        var other = rig.service.writes(Histories.writer("other", Rig.SPACING));
         assertThat(baselineSeconds(rig.experiment().under(other))).isEqualTo(10);
     }
 

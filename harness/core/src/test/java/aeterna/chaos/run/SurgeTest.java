@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
@@ -20,7 +21,7 @@ class SurgeTest {
     @Test
     void itsClientsLeaveWhenTheFaultIsHealedAndTheOthersWorkOn() {
         var rig = new Rig(folder);
-        var leaving = FakeService.client("on top", Rig.SPACING);
+        var leaving = Histories.writer("on top", Rig.SPACING);
         rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(3)));
 
         var result = rig.runner()
@@ -60,7 +61,7 @@ class SurgeTest {
 
         var result = rig.runner()
                 .run(rig.experiment()
-                        .surge(rig.service.writes(FakeService.client("on top", Rig.SPACING)))
+                        .surge(rig.service.writes(Histories.writer("on top", Rig.SPACING)))
                         .inject(rig.fault.untilServed(Duration.ofSeconds(10))));
 
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
@@ -72,7 +73,7 @@ class SurgeTest {
         rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(100)));
         var history = rig.runner()
                 .run(rig.experiment()
-                        .surge(rig.service.writes(FakeService.client("on top", Rig.SPACING)))
+                        .surge(rig.service.writes(Histories.writer("on top", Rig.SPACING)))
                         .inject(rig.fault.untilServed())
                         .healAfter(Duration.ofSeconds(60)))
                 .history();

@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
@@ -95,7 +94,7 @@ class LoadFittingTest {
             public Workload.Running start(Timekeeper time, Recorder recorder) {
                 running = percent;
                 return rig.service
-                        .writes(FakeService.client("writer", ofMillis(10_000 / percent)))
+                        .writes(Histories.writer("writer", ofMillis(10_000 / percent)))
                         .start(time, recorder);
             }
 
@@ -208,7 +207,7 @@ class LoadFittingTest {
 
     @Test
     void aLoadThatIsTheSubjectIsKept() {
-        run(3, usual -> usual.surge(rig.service.writes(FakeService.client("surge", ofMillis(100)))));
+        run(3, usual -> usual.surge(rig.service.writes(Histories.writer("surge", ofMillis(100)))));
         assertThat(rates()).isEqualTo("100");
     }
 

@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
@@ -35,7 +34,7 @@ class LedgerReaderTest {
             rows.put(key, 1);
             return Connector.Answer.ok().now();
         };
-        return new OpenLoop(FakeService.client(name, ofMillis(100)), () -> storing, reader);
+        return new OpenLoop(Histories.writer(name, ofMillis(100)), () -> storing, reader);
     }
 
     /** A store that does not show a client's first write while the condition holds. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
@@ -162,8 +163,8 @@ class OpenLoopTest {
     void togetherTheyAreOne() throws Exception {
         var service = new FakeService(time);
         var running = Workload.together(
-                        service.writes(FakeService.client("one", SPACING)),
-                        service.writes(FakeService.client("two", SPACING)))
+                        service.writes(Histories.writer("one", SPACING)),
+                        service.writes(Histories.writer("two", SPACING)))
                 .start(time, entries::add);
         time.pass(Duration.ofSeconds(1));
         running.stop();
@@ -177,7 +178,7 @@ class OpenLoopTest {
     @Test
     void ofSeveralThatCannotAllBeginNoneIsLeft() {
         var service = new FakeService(time);
-        var half = Workload.together(service.writes(FakeService.client("one", SPACING)), (paced, recorder) -> {
+        var half = Workload.together(service.writes(Histories.writer("one", SPACING)), (paced, recorder) -> {
             throw new IllegalStateException("no");
         });
         assertThatThrownBy(() -> half.start(time, entries::add)).hasMessage("no");

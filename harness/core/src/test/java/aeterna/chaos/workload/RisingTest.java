@@ -2,7 +2,7 @@ package aeterna.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
@@ -29,8 +29,8 @@ class RisingTest {
 
     /** A run of more than two minutes under clients that become more until the check no longer holds. */
     private History run(int most, SteadyCheck untouched) {
-        var rising = new Rising(
-                wave -> rig.service.writes(FakeService.client("wave " + wave, Rig.SPACING)), most, untouched);
+        var rising =
+                new Rising(wave -> rig.service.writes(Histories.writer("wave " + wave, Rig.SPACING)), most, untouched);
         rig.fault.freezing(rig.machines, "node-1");
         var result =
                 rig.runner().run(rig.experiment().surge(rising).inject(rig.fault.untilServed(Duration.ofMinutes(2))));

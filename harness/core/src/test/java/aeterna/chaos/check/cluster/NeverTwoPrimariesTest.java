@@ -3,7 +3,6 @@ package aeterna.chaos.check.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Verdict;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class NeverTwoPrimariesTest {
     private final Histories histories = new Histories()
-            .client(FakeService.client("write", Duration.ofMillis(100)))
+            .client(Histories.writer("write", Duration.ofMillis(100)))
             .act(1_000);
 
     private Finding judge() {
@@ -70,7 +69,7 @@ class NeverTwoPrimariesTest {
     @Test
     void databasesBehindDifferentWaysInHaveAPrimaryEach() {
         for (var name : List.of("orders write new", "users write new")) {
-            histories.client(FakeService.client(name, Duration.ofMillis(100)));
+            histories.client(Histories.writer(name, Duration.ofMillis(100)));
             histories.acknowledged(1, 2_000, 2_010, "pg-" + name.charAt(0), 1);
             histories.acknowledged(2, 4_000, 4_010, "pg-" + name.charAt(0), 1);
         }

@@ -3,7 +3,6 @@ package aeterna.chaos.check.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.ImplicitChecks;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Op;
@@ -32,7 +31,7 @@ class SplitBrainTest {
     private static List<String> splitBrains(int timeline, String... writers) {
         var histories = new Histories().act(0);
         for (var writer = 0; writer < writers.length; writer++) {
-            histories.client(FakeService.client(writers[writer], Duration.ofMillis(200)));
+            histories.client(Histories.writer(writers[writer], Duration.ofMillis(200)));
             for (var i = writer; i < 100; i += writers.length) {
                 histories.acknowledged(i, i * 100L, i * 100L + 1, "pod-" + writer, timeline);
             }

@@ -3,7 +3,6 @@ package aeterna.chaos.check.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
 import aeterna.chaos.model.Finding;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class NoAcknowledgedWriteLostTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
-    private final Histories histories = new Histories().client(FakeService.client("w", Duration.ofMillis(100)));
+    private final Histories histories = new Histories().client(Histories.writer("w", Duration.ofMillis(100)));
 
     private Finding judge() {
         return Promises.noAcknowledgedWriteLost().judge(histories.history());
@@ -82,7 +81,7 @@ class NoAcknowledgedWriteLostTest {
     @Test
     void oneClientsReadBackDoesNotSpeakForAnother() {
         histories.ok(0, 1).readBack("primary", true, Map.of("w-0", 1));
-        histories.client(FakeService.client("v", Duration.ofMillis(100))).ok(0, 1);
+        histories.client(Histories.writer("v", Duration.ofMillis(100))).ok(0, 1);
         assertThat(judge().verdict()).isEqualTo(Verdict.VOID);
         assertThat(Reasons.full(judge())).isEqualTo("the writes of v could not be read back");
     }
