@@ -125,6 +125,15 @@ class ResidentBarmanTest(unittest.TestCase):
             with self.subTest(name=name, destination=destination):
                 self.assertEqual(self.call("s3://backups", "server", name, str(self.root / destination))[:2], expected)
 
+    def test_a_withheld_file_loads_barman_for_later_calls(self) -> None:
+        self.install("print('restored')")
+        (self.root / "00000002.history").touch()
+        self.assertEqual(self.call("00000002.history", str(self.root / "RECOVERYHISTORY"))[0], 1)
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while not self.servers() and time.monotonic() < deadline:
+            time.sleep(0.01)
+        self.assertEqual(len(self.servers()), 1)
+
     def test_concurrent_calls_share_one_server(self) -> None:
         self.install("print(resident)")
         clients = [subprocess.Popen([self.client], env=self.environment, stdout=subprocess.PIPE) for _ in range(3)]

@@ -102,17 +102,21 @@ def start_server(address: str, command: list[str], environment: dict[bytes, byte
         )
 
 
-def connect(script: str) -> socket.socket:
+def ensure_server(script: str) -> str:
+    """Starts the server unless it runs, and returns its address without waiting for it."""
     # The kubelet puts a changed ConfigMap into a new directory, so the resolved path also identifies the server's version.
     command = [interpreter_of(script), os.path.join(os.path.dirname(os.path.realpath(__file__)), "server.py")]
     environment = {name: value for name, value in sorted(os.environb.items()) if name.startswith(STARTUP_VARIABLES)}
     # An abstract socket needs no writable directory and leaves nothing behind when the container is killed.
     address = f"\0barman-resident-{zlib.crc32(repr((os.geteuid(), command, environment)).encode()):08x}"
+    start_server(address, command, environment)
+    return address
+
+
+def connect(script: str) -> socket.socket:
     connection = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     connection.settimeout(SERVER_TIMEOUT_SECONDS)
-    if connection.connect_ex(address) != 0:
-        start_server(address, command, environment)
-        connection.connect(address)
+    connection.connect(ensure_server(script))
     # The whole pod shares abstract sockets. A process in another container has no PID here.
     pid, uid, _ = struct.unpack("iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
     if pid == 0 or uid != os.geteuid():
@@ -164,13 +168,16 @@ def wait(connection: socket.socket, worker: int) -> int:
 
 def main() -> None:
     name = os.path.basename(sys.argv[0])
-    if name == "barman-cloud-wal-restore" and len(sys.argv) > 2 and (was_just_streaming(*sys.argv[-2:]) or has_history(*sys.argv[-2:])):
-        print(f"{name}: {sys.argv[-2]} is left to pg_wal or streaming replication", file=sys.stderr)
-        sys.exit(WAL_NOT_FOUND)
     script = find_real_command(name)
     if script is None:
         print(f"{name}: command not found", file=sys.stderr)
         sys.exit(COMMAND_NOT_FOUND)
+    if name == "barman-cloud-wal-restore" and len(sys.argv) > 2 and (was_just_streaming(*sys.argv[-2:]) or has_history(*sys.argv[-2:])):
+        # A restarted standby makes only such calls. It would otherwise load Barman during the next failover.
+        with suppress(OSError, ValueError):
+            ensure_server(script)
+        print(f"{name}: {sys.argv[-2]} is left to pg_wal or streaming replication", file=sys.stderr)
+        sys.exit(WAL_NOT_FOUND)
     try:
         connection, worker = submit(script)
     except (OSError, ValueError):
