@@ -47,7 +47,11 @@ class HpaUnderLoadScenario {
                 Experiment.that("the API scales out under load and survives a pod failure and a node failure")
                         .steadyWhen(stack.everythingReady(), stack.api().atItsFewest(stack.profile()))
                         .under(AckedWrites.through(stack.api(), ofMillis(200)))
-                        .surge(Reads.rising(stack.api(), CLOSE, stack.api().atItsFewest(stack.profile())))
+                        .surge(Reads.rising(
+                                stack.api(),
+                                CLOSE,
+                                stack.api().atItsFewest(stack.profile()),
+                                stack.api()::loadMissingToScaleOut))
                         .inject(Together.inSequence(ofSeconds(60), dying, lost).untilServed(ofSeconds(60)))
                         .promise(
                                 scaledOutWithin(Api.CONTROLLER, ofMinutes(3)),

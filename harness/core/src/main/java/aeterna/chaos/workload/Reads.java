@@ -4,10 +4,12 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Kind;
 import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 import org.apiguardian.api.API;
 
 /** Clients that read data that always exists. */
@@ -45,6 +47,15 @@ public final class Reads {
      * @param spacing the request interval of each client that reuses connections
      */
     public static Workload rising(Endpoint endpoint, Duration spacing, SteadyCheck untouched) {
+        return rising(endpoint, spacing, untouched, () -> ExperimentConditions.FULL_RATE);
+    }
+
+    /**
+     * As {@link #rising(Endpoint, Duration, SteadyCheck)}, but adds only as much load as is missing.
+     *
+     * @param nextPercent the rate of a further client, from 0 to 100 % of that of {@code spacing}
+     */
+    public static Workload rising(Endpoint endpoint, Duration spacing, SteadyCheck untouched, IntSupplier nextPercent) {
         return new Rising(
                 wave -> wave == 1
                         ? from(endpoint)
@@ -53,7 +64,8 @@ public final class Reads {
                                         : spacing)
                         : from(endpoint).every(spacing).reusing(wave),
                 MOST_WAVES,
-                untouched);
+                untouched,
+                nextPercent);
     }
 
     /** @deprecated use the overload that takes an {@link Endpoint} */
