@@ -4,7 +4,7 @@
     <modelVersion>4.0.0</modelVersion>
     <groupId>aeterna</groupId>
     <artifactId>aeterna-chaos-parent</artifactId>
-    <version>1.0.0</version>
+    <version>1.1.0</version>
     <packaging>pom</packaging>
     <description>Chaos and failover testing for Kubernetes: injects faults under load, and checks recovery time and data loss</description>
 
@@ -18,7 +18,8 @@
         <module>harness/cli</module>
         <module>harness/bench</module>
         <module>src/package</module>
-        <module>src/package/relocations</module>
+        <module>src/package/relocations/0.1.0-SNAPSHOT</module>
+        <module>src/package/relocations/1.0.0</module>
         <module>src/test</module>
     </modules>
 

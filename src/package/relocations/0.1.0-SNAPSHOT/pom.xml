@@ -17,6 +17,6 @@
     </modules>
 
     <properties>
-        <current.version>1.0.0</current.version>
+        <current.version>1.1.0</current.version>
     </properties>
 </project>

@@ -1,0 +1,23 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+    <modelVersion>4.0.0</modelVersion>
+    <groupId>aeterna</groupId>
+    <artifactId>aeterna-chaos-relocations</artifactId>
+    <version>1.0.0</version>
+    <packaging>pom</packaging>
+    <description>Redirects projects that depend on 1.0.0 to the current version</description>
+
+    <modules>
+        <module>base.xml</module>
+        <module>audit.xml</module>
+        <module>core.xml</module>
+        <module>drivers.xml</module>
+        <module>junit.xml</module>
+        <module>aeterna.xml</module>
+        <module>cli.xml</module>
+        <module>bench.xml</module>
+    </modules>
+
+    <properties>
+        <current.version>1.1.0</current.version>
+    </properties>
+</project>
