@@ -1,5 +1,6 @@
 package aeterna.chaos.docs;
 
+import aeterna.chaos.aeterna.plan.checks.KnownCharts;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.rules.AuditRules;
@@ -54,6 +55,7 @@ final class AuditRuleTable {
                 }
             }
         }
+        new KnownCharts().rules().forEach(rule -> subjects.put(rule, "stores: aeterna chart"));
         return subjects;
     }
 

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.EffectiveNodeTimers;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.Formula;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
 import java.time.Duration;
@@ -43,7 +44,7 @@ public record LiveFloors(Cluster cluster, String namespace, Optional<Duration> a
     private Optional<Formula> formula(String apiVersion, String kind, String name) {
         return cluster.manifest(apiVersion, kind, namespace, name)
                 .flatMap(object -> new Configuration(
-                                List.of(object),
+                                new ManifestModel(List.of(object)),
                                 new EffectiveNodeTimers(cluster).read(),
                                 archiveQueryTime.orElse(Configuration.DEFAULT_ARCHIVE_QUERY_TIME))
                         .formula(object));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.aeterna.deploy.StackManifests;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.Formula;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.topology.NodeTimersFile;
@@ -27,7 +28,7 @@ class MeasuredRecoveriesTest {
                         AeternaStack.DEFINITION, STACK, Profile.read(STACK, "recommended"), StackImages.of())
                 .objects();
         var timers = new NodeTimersFile(Path.of("kind-config/node-timers.yaml")).read("tuned");
-        return new Configuration(objects, timers)
+        return new Configuration(new ManifestModel(objects), timers)
                 .formulas().stream()
                         .filter(formula -> formula.object().equals(object))
                         .findFirst()

@@ -1,7 +1,9 @@
 package aeterna.chaos.audit;
 
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Issue;
 import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.FloorTable;
 import aeterna.chaos.floor.Suggestion;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.testbed.NodeTimers;
 import java.time.Duration;
 import java.util.Map;
@@ -130,7 +131,8 @@ class QuorumsTest {
     @CsvSource({"floor-ignores-election, true", "quorum-unknown, true", "room-for-none, false"})
     void aFloorThatIgnoresAnElectionIsUnknown(String name, boolean unknown) {
         var configuration = new Configuration(
-                AuditCases.objects(file("cases/" + name)), new NodeTimers("stock", Map.of(), Map.of(), Map.of()));
+                new ManifestModel(AuditCases.objects(file("cases/" + name))),
+                new NodeTimers("stock", Map.of(), Map.of(), Map.of()));
         assertThat(FloorTable.of(configuration).stream().skip(1))
                 .isNotEmpty()
                 .allMatch(line -> line.contains(FloorTable.UNKNOWN) == unknown);

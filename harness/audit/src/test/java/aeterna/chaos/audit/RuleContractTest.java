@@ -37,7 +37,12 @@ class RuleContractTest {
     private static final String HERE = "# <- here";
 
     static Stream<String> rules() {
-        return AuditRules.all().stream().map(rule -> rule.about().id());
+        var ofProducts = ProductCharts.load()
+                .flatMap(product -> product.rules().stream())
+                .toList();
+        return AuditRules.all().stream()
+                .filter(rule -> !ofProducts.contains(rule))
+                .map(rule -> rule.about().id());
     }
 
     private static Rule rule(String id) {

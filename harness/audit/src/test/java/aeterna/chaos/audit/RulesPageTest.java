@@ -2,8 +2,8 @@ package aeterna.chaos.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.floor.QuorumSystem;
 import aeterna.chaos.manifest.OperatorResources;
+import aeterna.chaos.manifest.QuorumSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import static aeterna.chaos.audit.AuditCases.severity;
 import static aeterna.chaos.audit.AuditCases.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.manifest.PodController;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

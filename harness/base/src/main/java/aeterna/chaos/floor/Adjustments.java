@@ -1,11 +1,11 @@
 package aeterna.chaos.floor;
 
 import aeterna.chaos.floor.Adjustment.Option;
-import aeterna.chaos.manifest.ControllerSettings;
-import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.StorePods;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
@@ -118,19 +118,15 @@ final class Adjustments {
         var count = isPooler ? "instances" : "replicas";
 
         var probed = PodTemplates.containers(written).stream()
-                .filter(container -> Probe.of(container, "readiness").isPresent())
+                .filter(container -> container.has("readinessProbe"))
                 .flatMap(container -> container.textAt("name").stream())
                 .findFirst();
-        var second = new Adjustment(now -> (isPooler || canRunTwice(written, now))
-                        && now.object().numberAt("spec", count).orElse(1) == 1
+        var second = new Adjustment(now -> pods(now).replicas() == 1 && (isPooler || canRunTwice(pods(now)))
                 ? List.of(patched(now, "spec: {" + count + ": 2}"))
                 : List.of());
         var adjustments = new ArrayList<>(List.of(second, new Adjustment(Adjustments::nodes)));
         probed.ifPresent(name -> adjustments.add(below(
-                now -> ServedPods.of(now.object(), now)
-                        .readiness()
-                        .map(Probe::period)
-                        .orElse(Duration.ZERO),
+                now -> Probe.of(pods(now), "readiness").map(Probe::period).orElse(Duration.ZERO),
                 LEAST_PERIOD,
                 period -> "spec: {template: {spec: {containers: [{name: " + name + ", readinessProbe: {periodSeconds: "
                         + period + "}}]}}}")));
@@ -138,16 +134,12 @@ final class Adjustments {
     }
 
     /** False if a second pod would have other data, share the files of the first, or act at the same time as an operator. */
-    private static boolean canRunTwice(Yaml workload, Configuration now) {
-        var pod = PodTemplates.spec(workload).orElse(workload);
-        return KubeObjects.kind(workload).equals("Deployment")
-                && DataStore.in(workload).isEmpty()
-                && pod.listAt("volumes").stream().noneMatch(volume -> volume.has("persistentVolumeClaim"))
-                && !new ControllerSettings(
-                                KubeObjects.displayName(workload),
-                                pod.listAt("containers"),
-                                pattern -> now.related().configures(pod, pattern))
-                        .mustRunAlone();
+    private static boolean canRunTwice(PodController pods) {
+        return !StorePods.areStateful(pods) && !pods.controller().mustRunAlone();
+    }
+
+    private static PodController pods(Configuration now) {
+        return now.manifests().workload(now.object()).orElseThrow();
     }
 
     /** Shortens the node grace period, while still allowing three lease renewals within it. */

@@ -3,7 +3,6 @@ package aeterna.chaos.floor;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Stage;
-import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,24 +16,24 @@ record CacheRecovery(ServedPods pods) implements Formula {
     private static final String GATE = "dragonflydb.io/replication-ready";
 
     /** The probe that Dragonfly's operator configures. */
-    private static final Probe HEALTH = new Probe("readiness", Duration.ofSeconds(10), Duration.ofSeconds(5), 3, true);
+    private static final Probe HEALTH = Probe.ofOperator("readiness", Optional.empty());
 
     /** The operator retries after 5 s, and times out on a silent instance after 10 s. */
     private static final RecoveryTime PROMOTED =
             RecoveryTime.takes("promotion by the operator", Duration.ZERO, Duration.ofSeconds(15), Stage.PROMOTE, "");
 
-    static CacheRecovery ofDragonfly(Yaml dragonfly, NodeTimers timers) {
-        var instances = dragonfly.numberAt("spec", "replicas").orElse(1);
+    static CacheRecovery ofDragonfly(Yaml dragonfly, Configuration configuration) {
+        var instances = configuration.manifests().replicas(dragonfly);
         var volumes = dragonfly.has("spec", "snapshot", "persistentVolumeClaimSpec");
         return new CacheRecovery(new ServedPods(
                 KubeObjects.id(dragonfly),
                 instances,
-                volumes,
+                Optional.of(ServedPods.VOLUME).filter(any -> volumes && instances < 2),
                 Optional.of(HEALTH),
                 Optional.of(HEALTH),
                 Duration.ofSeconds(30),
                 dragonfly.listAt("spec", "tolerations"),
-                NodeFailureTimers.of(timers)));
+                NodeFailureTimers.of(configuration.nodeTimers())));
     }
 
     /** Whether an operator manages a workload's replication. */

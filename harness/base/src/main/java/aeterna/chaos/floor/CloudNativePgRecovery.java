@@ -5,6 +5,8 @@ import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Stage;
@@ -43,7 +45,11 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
         return new CloudNativePgRecovery(
                 ClusterTimers.of(cluster),
                 NodeFailureTimers.of(configuration.nodeTimers()),
-                configuration.related().poolersReconnected(cluster),
+                configuration
+                        .manifests()
+                        .usersOf(cluster, OperatorKind.CNPG_POOLER)
+                        .map(CloudNativePgRecovery::reconnected)
+                        .reduce(RecoveryTime.AT_ONCE, RecoveryTime::beside),
                 configuration.archiveQueryTime());
     }
 

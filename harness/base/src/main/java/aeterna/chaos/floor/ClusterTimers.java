@@ -1,6 +1,7 @@
 package aeterna.chaos.floor;
 
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
@@ -54,10 +55,14 @@ record ClusterTimers(
                 parameter(spec, "wal_sender_timeout"),
                 parameter(spec, "wal_retrieve_retry_interval"),
                 seconds(spec, 180, "smartShutdownTimeout"),
-                probe(spec, "readiness"),
-                probe(spec, "liveness"),
-                Probe.seconds(spec, "probes", "liveness", "terminationGracePeriodSeconds")
-                        .orElseGet(() -> seconds(spec, 1800, "stopDelay")),
+                Probe.ofOperator("readiness", spec.at("probes", "readiness")),
+                Probe.ofOperator("liveness", spec.at("probes", "liveness")),
+                seconds(
+                        spec,
+                        spec.numberAt("stopDelay").orElse(1800),
+                        "probes",
+                        "liveness",
+                        "terminationGracePeriodSeconds"),
                 spec.has("backup", "barmanObjectStore")
                         || spec.listAt("plugins").stream().anyMatch(plugin -> plugin.isTrue("isWALArchiver")),
                 patch.contains("livenessProbe") && patch.matches("(?s).*(startupz|readyz).*"),
@@ -70,7 +75,7 @@ record ClusterTimers(
     }
 
     private static Duration seconds(Yaml spec, int otherwise, String... path) {
-        return Probe.seconds(spec, path).orElse(Duration.ofSeconds(otherwise));
+        return Duration.ofSeconds(spec.numberAt(path).orElse(otherwise));
     }
 
     /** All three parameters default to 5 s. */
@@ -78,10 +83,5 @@ record ClusterTimers(
         return spec.textAt("postgresql", "parameters", name)
                 .flatMap(text -> TimerText.read(text, Duration.ofMillis(1)))
                 .orElse(Duration.ofSeconds(5));
-    }
-
-    private static Probe probe(Yaml spec, String name) {
-        var own = new Probe(name, Duration.ofSeconds(10), Duration.ofSeconds(5), 3, true);
-        return spec.at("probes", name).map(written -> Probe.read(written, own)).orElse(own);
     }
 }

@@ -1,14 +1,14 @@
 package aeterna.chaos.floor;
 
-import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.manifest.OperatorKind;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The settings that recovery waits for, from manifests or from a running cluster. */
 public final class Configuration {
@@ -18,29 +18,28 @@ public final class Configuration {
     private final List<Yaml> objects;
     private final NodeTimers nodeTimers;
     private final Duration archiveQueryTime;
-    private final RelatedObjects related;
+    private final ManifestModel manifests;
 
     /**
-     * Indexes the objects.
+     * The settings of all objects.
      *
-     * @param objects Kubernetes objects of any kind
      * @param nodeTimers the timers of the cluster that they run on
      * @param archiveQueryTime how long a database's archive takes to answer that it does not have a file
      */
-    public Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration archiveQueryTime) {
-        this(objects, nodeTimers, archiveQueryTime, new RelatedObjects(objects));
+    public Configuration(ManifestModel manifests, NodeTimers nodeTimers, Duration archiveQueryTime) {
+        this(manifests.objects(), nodeTimers, archiveQueryTime, manifests);
     }
 
     private Configuration(
-            List<Yaml> objects, NodeTimers nodeTimers, Duration archiveQueryTime, RelatedObjects related) {
+            List<Yaml> objects, NodeTimers nodeTimers, Duration archiveQueryTime, ManifestModel manifests) {
         this.objects = List.copyOf(objects);
         this.nodeTimers = nodeTimers;
         this.archiveQueryTime = archiveQueryTime;
-        this.related = related;
+        this.manifests = manifests;
     }
 
-    public Configuration(List<Yaml> objects, NodeTimers nodeTimers) {
-        this(objects, nodeTimers, DEFAULT_ARCHIVE_QUERY_TIME);
+    public Configuration(ManifestModel manifests, NodeTimers nodeTimers) {
+        this(manifests, nodeTimers, DEFAULT_ARCHIVE_QUERY_TIME);
     }
 
     NodeTimers nodeTimers() {
@@ -51,31 +50,34 @@ public final class Configuration {
         return archiveQueryTime;
     }
 
-    RelatedObjects related() {
-        return related;
+    ManifestModel manifests() {
+        return manifests;
     }
 
     /** A view of one object with the same related objects, so that trying a change does not copy the whole input. */
     Configuration only(Yaml object) {
-        return new Configuration(List.of(object), nodeTimers, archiveQueryTime, related);
+        return new Configuration(List.of(object), nodeTimers, archiveQueryTime, manifests);
     }
 
     Configuration with(NodeTimers timers) {
-        return new Configuration(objects, timers, archiveQueryTime, related);
+        return new Configuration(objects, timers, archiveQueryTime, manifests);
     }
 
     /** The formulas of the objects that serve traffic, in input order. */
     public List<Formula> formulas() {
-        return objects.stream()
-                .filter(this::isServed)
-                .flatMap(object -> formula(object).stream())
-                .toList();
+        return served().stream().flatMap(object -> formula(object).stream()).toList();
     }
 
-    /** The objects that serve traffic and have a formula. */
+    /** The objects that have a formula, and that a Service selects. Operators create the Services of their resources. */
     List<Yaml> served() {
+        var selected = manifests.ofKind("Service").stream()
+                .flatMap(service -> manifests.behind(service).stream())
+                .map(manifests::definition)
+                .collect(Collectors.toSet());
         return objects.stream()
-                .filter(this::isServed)
+                .filter(object -> selected.contains(object)
+                        || OperatorKind.of(object) != OperatorKind.OTHER
+                        || CacheRecovery.isOperated(object))
                 .filter(object -> formula(object).isPresent())
                 .toList();
     }
@@ -94,36 +96,27 @@ public final class Configuration {
     public Optional<Formula> formula(Yaml object) {
         return switch (OperatorKind.of(object)) {
             case CNPG_CLUSTER -> Optional.of(CloudNativePgRecovery.of(object, this));
-            case CNPG_POOLER -> Optional.of(ServedPods.ofPooler(object, nodeTimers));
-            case DRAGONFLY -> Optional.of(CacheRecovery.ofDragonfly(object, nodeTimers));
-            default ->
-                Optional.of(object)
-                        .filter(one ->
-                                Set.of("Deployment.apps", "StatefulSet.apps").contains(KubeObjects.type(one)))
-                        .map(this::ofWorkload);
+            case CNPG_POOLER -> manifests.workload(object).map(pods -> ServedPods.ofPooler(object, pods, this));
+            case DRAGONFLY -> Optional.of(CacheRecovery.ofDragonfly(object, this));
+            case OTHER ->
+                manifests
+                        .workload(object)
+                        .filter(pods -> pods.kind().matches("Deployment|StatefulSet|Rollout"))
+                        .map(this::formula);
+            default -> Optional.empty();
         };
     }
 
-    /** True if a Service selects the workload. Operator resources always count, because the operator creates their Services. */
-    private boolean isServed(Yaml object) {
-        var labels = PodTemplates.labels(object);
-        return !KubeObjects.group(object).equals("apps") || CacheRecovery.isOperated(object) || related.selects(labels);
-    }
-
-    /** The minimum replicas of a workload. An autoscaler overrides {@code spec.replicas}. */
-    int replicas(Yaml workload) {
-        return related.autoscaler(workload)
-                .map(object -> object.numberAt("spec", "minReplicas"))
-                .orElseGet(() -> workload.numberAt("spec", "replicas"))
-                .orElse(1);
-    }
-
-    private Formula ofWorkload(Yaml object) {
-        if (QdrantRecovery.isQdrant(object)) {
-            return QdrantRecovery.of(object, this);
+    /** The formula of a workload that no known operator creates. */
+    public Formula formula(PodController workload) {
+        var pods = ServedPods.of(workload, this);
+        if (QdrantRecovery.isQdrant(workload)) {
+            return QdrantRecovery.of(workload, pods);
         }
-        return CacheRecovery.isOperated(object)
-                ? new CacheRecovery(ServedPods.of(object, this))
-                : ElectingPods.of(object, ServedPods.of(object, this), this);
+        return CacheRecovery.isOperated(workload.object())
+                ? new CacheRecovery(pods)
+                : workload.quorum()
+                        .<Formula>map(quorum -> new ElectingPods(pods, quorum.name()))
+                        .orElse(pods);
     }
 }

@@ -1,9 +1,6 @@
 package aeterna.chaos.floor;
 
-import aeterna.chaos.manifest.OperatorResources;
-import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 
 /**
@@ -14,19 +11,6 @@ import java.util.Optional;
  * @param system what holds the election, such as {@code etcd}
  */
 record ElectingPods(Formula pods, String system) implements Formula {
-    /** The formula of a workload: these pods if it is annotated or recognised as a quorum, otherwise the given formula. */
-    static Formula of(Yaml workload, Formula pods, Configuration configuration) {
-        var pod = PodTemplates.spec(workload).orElse(workload);
-        var declared = workload.textAt("metadata", "annotations", OperatorResources.NEEDS_MAJORITY);
-        return declared.map(name -> name.equals("true") ? "the application" : name)
-                .or(() -> QuorumSystem.in(
-                                pod, pattern -> configuration.related().configures(pod, pattern))
-                        .filter(system -> configuration.replicas(workload) > 1)
-                        .map(QuorumSystem::label))
-                .filter(name -> !name.equals("false"))
-                .<Formula>map(name -> new ElectingPods(pods, name))
-                .orElse(pods);
-    }
 
     @Override
     public String object() {

@@ -1,5 +1,7 @@
 package aeterna.chaos.floor;
 
+import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Stage;
 import aeterna.chaos.model.Words;
@@ -51,9 +53,7 @@ record NodeFailureTimers(Duration grace, Duration renewal, Duration look, Durati
 
     /** From NotReady until a pod with these tolerations is deleted. */
     RecoveryTime deleted(List<Yaml> tolerations) {
-        var own = tolerations.stream()
-                .filter(NodeFailureTimers::toleratesUnreachable)
-                .findFirst();
+        var own = PodTemplates.tolerating(UNREACHABLE, tolerations).findFirst();
         if (own.isPresent() && !own.get().has("tolerationSeconds")) {
             return RecoveryTime.never("pod deleted", "the pod tolerates " + UNREACHABLE + " indefinitely");
         }
@@ -61,11 +61,5 @@ record NodeFailureTimers(Duration grace, Duration renewal, Duration look, Durati
                 .map(Duration::ofSeconds)
                 .orElse(toleration);
         return RecoveryTime.takes("pod deleted", stays, stays, Stage.DETECT, "tolerationSeconds: " + stays.toSeconds());
-    }
-
-    /** One without a key tolerates everything; one without an effect, every effect. */
-    private static boolean toleratesUnreachable(Yaml toleration) {
-        return toleration.textAt("key").map(UNREACHABLE::equals).orElse(true)
-                && toleration.textAt("effect").map("NoExecute"::equals).orElse(true);
     }
 }

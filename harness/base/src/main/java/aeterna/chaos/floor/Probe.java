@@ -1,5 +1,7 @@
 package aeterna.chaos.floor;
 
+import aeterna.chaos.manifest.ContainerProbe;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Stage;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
@@ -9,41 +11,36 @@ import java.util.Optional;
  * How a kubelet notices that a container hangs.
  *
  * @param name {@code readiness} or {@code liveness}
- * @param asks false for a TCP probe, which succeeds even if the process hangs
  */
-record Probe(String name, Duration period, Duration timeout, int failures, boolean asks) {
-    /** A container's probe of that name, with Kubernetes' defaults; empty if it has none. */
-    static Optional<Probe> of(Yaml container, String name) {
-        return container
-                .at(name + "Probe")
-                .map(probe -> read(
-                        probe,
-                        new Probe(name, Duration.ofSeconds(10), Duration.ofSeconds(1), 3, !probe.has("tcpSocket"))));
+record Probe(String name, ContainerProbe settings) {
+    /** The first probe of that name in a workload's containers. */
+    static Optional<Probe> of(PodController pods, String name) {
+        return ContainerProbe.all(pods, name + "Probe").findFirst().map(found -> new Probe(name, found));
     }
 
-    /** Reads a probe, with defaults from {@code otherwise}. */
-    static Probe read(Yaml written, Probe otherwise) {
+    /** A probe of CloudNativePG's or Dragonfly's operator. Both raise the default timeout. */
+    static Probe ofOperator(String name, Optional<Yaml> overrides) {
+        var defaults = Yaml.parse(name, "timeoutSeconds: 5");
         return new Probe(
-                otherwise.name,
-                seconds(written, "periodSeconds").orElse(otherwise.period),
-                seconds(written, "timeoutSeconds").orElse(otherwise.timeout),
-                written.numberAt("failureThreshold").orElse(otherwise.failures),
-                otherwise.asks);
+                name,
+                new ContainerProbe(
+                        defaults,
+                        overrides.filter(Yaml::isMapping).map(defaults::patched).orElse(defaults)));
     }
 
-    static Optional<Duration> seconds(Yaml written, String... path) {
-        return written.numberAt(path).map(Duration::ofSeconds);
+    Duration period() {
+        return Duration.ofSeconds(settings.period());
     }
 
     /** Until the failure threshold is reached. In the best case a probe starts just as the container hangs. */
     RecoveryTime failed() {
-        var setting = name + "Probe: periodSeconds " + period.toSeconds() + ", failureThreshold " + failures;
-        if (!asks) {
+        var setting = name + "Probe: periodSeconds " + settings.period() + ", failureThreshold " + settings.failures();
+        if (settings.written().has("tcpSocket")) {
             return RecoveryTime.never(
                     name + " probe failed", name + "Probe: tcpSocket, which succeeds even if the process hangs");
         }
-        var each = period.compareTo(timeout) > 0 ? period : timeout;
-        var least = each.multipliedBy(failures - 1L).plus(timeout);
+        var each = Duration.ofSeconds(Math.max(settings.period(), settings.timeout()));
+        var least = each.multipliedBy(settings.failures() - 1L).plusSeconds(settings.timeout());
         return RecoveryTime.takes(name + " probe failed", least, least.plus(each), Stage.DETECT, setting);
     }
 }

@@ -1,10 +1,10 @@
 package aeterna.chaos.floor;
 
 import aeterna.chaos.manifest.Containers;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Stage;
-import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -33,25 +33,21 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
 
     private static final Duration MOST_PAUSES = Duration.ofMillis(500);
 
-    static QdrantRecovery of(Yaml statefulSet, Configuration configuration) {
+    static QdrantRecovery of(PodController workload, ServedPods pods) {
         return new QdrantRecovery(
-                ServedPods.of(statefulSet, configuration),
-                variable(statefulSet, TICK)
+                pods,
+                variable(workload, TICK)
                         .flatMap(text -> TimerText.read(text, Duration.ofMillis(1)))
                         .orElse(Duration.ofMillis(100)));
     }
 
     /** Whether a workload's pods are Qdrant's, and form a cluster. */
-    static boolean isQdrant(Yaml workload) {
+    static boolean isQdrant(PodController workload) {
         return variable(workload, CLUSTER).filter(Containers::isOn).isPresent();
     }
 
-    private static Optional<String> variable(Yaml workload, String name) {
-        return PodTemplates.containers(workload).stream()
-                .flatMap(container -> container.listAt("env").stream())
-                .filter(variable -> variable.is(name, "name"))
-                .flatMap(variable -> variable.textAt("value").stream())
-                .findFirst();
+    private static Optional<String> variable(PodController workload, String name) {
+        return workload.variable(name).flatMap(variable -> variable.textAt("value"));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package aeterna.chaos.floor;
 
 import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Stage;
-import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
@@ -13,76 +13,59 @@ import java.util.Optional;
 /**
  * Interchangeable pods behind a Service. They recover when the failed pod leaves the endpoints; a single pod must be replaced.
  *
- * @param tied whether a node-local volume prevents rescheduling
+ * @param tied why no pod can serve while one node is down
  * @param stop the termination grace period
  */
 record ServedPods(
         String object,
         int replicas,
-        boolean tied,
+        Optional<String> tied,
         Optional<Probe> readiness,
         Optional<Probe> liveness,
         Duration stop,
         List<Yaml> tolerations,
         NodeFailureTimers node)
         implements Formula {
+    static final String VOLUME = "the pod's volume is on the failed node";
+
     /** How long Services take to send requests elsewhere. */
     private static final RecoveryTime ROUTED =
             RecoveryTime.takes("endpoints updated", Duration.ZERO, Duration.ofSeconds(2), Stage.PUBLISH, "");
 
-    /** The pods of a Deployment or StatefulSet. */
-    static ServedPods of(Yaml workload, Configuration configuration) {
-        var pod = PodTemplates.spec(workload).orElse(workload);
-        return of(
-                workload,
-                pod,
-                configuration.replicas(workload),
-                !workload.listAt("spec", "volumeClaimTemplates").isEmpty()
-                        || configuration.related().tiesToNode(pod),
-                Optional.empty(),
-                configuration.nodeTimers());
+    static ServedPods of(PodController pods, Configuration configuration) {
+        return of(pods.object(), pods, Optional.empty(), configuration);
     }
 
     /** CloudNativePG's poolers, whose default readiness probe is a TCP probe. */
-    static ServedPods ofPooler(Yaml pooler, NodeTimers timers) {
-        var connects = new Probe("readiness", Duration.ofSeconds(10), Duration.ofSeconds(5), 3, false);
-        return of(
-                pooler,
-                PodTemplates.spec(pooler).orElse(pooler),
-                pooler.numberAt("spec", "instances").orElse(1),
-                false,
-                Optional.of(connects),
-                timers);
+    static ServedPods ofPooler(Yaml pooler, PodController pods, Configuration configuration) {
+        var connects = Probe.ofOperator("readiness", Optional.of(Yaml.parse("probe", "tcpSocket: {}")));
+        return of(pooler, pods, Optional.of(connects), configuration);
     }
 
     private static ServedPods of(
-            Yaml object, Yaml pod, int replicas, boolean tied, Optional<Probe> defaultReadiness, NodeTimers timers) {
-        var containers = pod.listAt("containers");
-        var liveness = containers.stream()
-                .filter(container -> container.has("livenessProbe"))
-                .findFirst();
+            Yaml object, PodController pods, Optional<Probe> defaultReadiness, Configuration configuration) {
+        var liveness = Probe.of(pods, "liveness");
+        var stop = liveness.flatMap(probe -> probe.settings().written().numberAt("terminationGracePeriodSeconds"));
+        var tied = PodClaims.tieToOneNode(configuration.manifests(), pods)
+                ? Optional.of(VOLUME)
+                : Optional.of("a StatefulSet's pod is not replaced while its node is unreachable")
+                        .filter(any -> pods.kind().equals("StatefulSet") && pods.replicas() < 2);
         return new ServedPods(
                 KubeObjects.id(object),
-                replicas,
+                pods.replicas(),
                 tied,
-                containers.stream()
-                        .flatMap(container -> Probe.of(container, "readiness").stream())
-                        .findFirst()
-                        .or(() -> defaultReadiness),
-                liveness.flatMap(container -> Probe.of(container, "liveness")),
-                liveness.flatMap(
-                                container -> Probe.seconds(container, "livenessProbe", "terminationGracePeriodSeconds"))
-                        .or(() -> Probe.seconds(pod, "terminationGracePeriodSeconds"))
-                        .orElse(Duration.ofSeconds(30)),
-                pod.listAt("tolerations"),
-                NodeFailureTimers.of(timers));
+                Probe.of(pods, "readiness").or(() -> defaultReadiness),
+                liveness,
+                Duration.ofSeconds(stop.orElse(pods.gracePeriod())),
+                pods.pod().listAt("tolerations"),
+                NodeFailureTimers.of(configuration.nodeTimers()));
     }
 
     @Override
     public RecoveryTime after(FailureMode failureMode) {
         return switch (failureMode) {
             case DRAINED, ANNOUNCED, ABRUPT, RESTARTED -> replicas > 1 ? ROUTED : started();
-            case SILENT, FROZEN -> node.declared().then(replicas > 1 ? ROUTED : elsewhere());
+            case SILENT, FROZEN -> node.declared().then(elsewhere());
             case HUNG, HUNG_INSIDE -> replicas > 1 ? unready().or(killed()).then(ROUTED) : killed().then(started());
         };
     }
@@ -107,9 +90,9 @@ record ServedPods(
     }
 
     private RecoveryTime elsewhere() {
-        return tied
-                ? RecoveryTime.never("pod rescheduled", "the pod's volume is on the failed node")
-                : node.deleted(tolerations).then(started());
+        return tied.map(reason -> RecoveryTime.never("pod rescheduled", reason))
+                .orElseGet(
+                        () -> replicas > 1 ? ROUTED : node.deleted(tolerations).then(started()));
     }
 
     /** A pod needs at least a second to start. The application's startup time is unknown. */

@@ -1,18 +1,22 @@
 package aeterna.chaos.manifest;
 
 import aeterna.chaos.yaml.Yaml;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A pod's reference to a ConfigMap or a Secret.
+ * A pod's reference to another object.
  *
  * @param field the key that holds the reference, such as {@code secretKeyRef}
  * @param optional whether the pod starts without the object
  * @param projected whether it is a source of a projected volume
  */
 public record ConfigReference(String field, Yaml name, boolean optional, boolean projected) {
-    /** The references in a pod spec: volumes first, then environment variables. */
+    /** Kubernetes creates these in every new namespace. */
+    private static final Set<String> EVERYWHERE = Set.of("default", "kube-root-ca.crt");
+
+    /** The ConfigMaps and Secrets of a pod spec: volumes first, then environment variables. */
     public static Stream<ConfigReference> in(Yaml podSpec) {
         return in(podSpec, volume -> true);
     }
@@ -30,13 +34,21 @@ public record ConfigReference(String field, Yaml name, boolean optional, boolean
         return Stream.concat(volumes, variables.flatMap(source -> read(source, false)));
     }
 
-    /** Those without which the pod does not start. The kubelet ignores a volume that no container mounts. */
+    /** The objects of any kind without which the pod does not start. The kubelet ignores a volume that no container mounts. */
     public static Stream<ConfigReference> required(Yaml podSpec) {
         var mounted = PodTemplates.allContainers(podSpec)
                 .flatMap(container -> container.listAt("volumeMounts").stream())
                 .map(mount -> mount.textAt("name"))
                 .toList();
-        return in(podSpec, volume -> mounted.contains(volume.textAt("name"))).filter(one -> !one.optional());
+        var named = Stream.of("priorityClassName", "serviceAccountName")
+                .flatMap(field ->
+                        podSpec.scalarAt(field).stream().map(name -> new ConfigReference(field, name, false, false)));
+        var claims = PodClaims.names(podSpec).map(name -> new ConfigReference("claimName", name, false, false));
+        return Stream.concat(
+                        Stream.concat(named, claims), in(podSpec, volume -> mounted.contains(volume.textAt("name"))))
+                .filter(one -> !one.optional()
+                        && !one.name().text().isEmpty()
+                        && !EVERYWHERE.contains(one.name().text()));
     }
 
     private static Stream<ConfigReference> read(Yaml source, boolean projected) {
@@ -45,8 +57,13 @@ public record ConfigReference(String field, Yaml name, boolean optional, boolean
                         .map(name -> new ConfigReference(field, name, source.isTrue(field, "optional"), projected)));
     }
 
-    /** Either {@code ConfigMap} or {@code Secret}. */
+    /** The kind of the object. */
     public String kind() {
-        return field.startsWith("secret") ? "Secret" : "ConfigMap";
+        return switch (field) {
+            case "priorityClassName" -> "PriorityClass";
+            case "serviceAccountName" -> "ServiceAccount";
+            case "claimName" -> "PersistentVolumeClaim";
+            default -> field.startsWith("secret") ? "Secret" : "ConfigMap";
+        };
     }
 }

@@ -4,7 +4,9 @@ import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the fields that every Kubernetes object has. A missing field is the empty string. */
@@ -69,6 +71,12 @@ public final class KubeObjects {
         return kind(object) + "/" + displayName(object);
     }
 
+    /** The {@link #id} of the object that a mapping with {@code kind} and {@code name} refers to. Scalers default to a Deployment. */
+    public static String referenced(Yaml reference) {
+        return reference.textAt("kind").orElse("Deployment") + "/"
+                + reference.textAt("name").orElse("");
+    }
+
     /** The object in a sentence. */
     public static String title(Yaml object) {
         return "the " + kind(object) + " '" + name(object) + "'";
@@ -129,5 +137,19 @@ public final class KubeObjects {
                         ? object.patched(Yaml.parse("namespace", "metadata: {namespace: null}"))
                         : object)
                 .toList();
+    }
+
+    /** The values in an object's spec, at any depth, whose keys match a regular expression. */
+    public static Stream<Yaml> specValues(Yaml object, String keys) {
+        var wanted = Pattern.compile(keys).asMatchPredicate();
+        return object.at("spec").stream()
+                .flatMap(KubeObjects::fields)
+                .filter(field -> wanted.test(field.getKey()))
+                .map(Map.Entry::getValue);
+    }
+
+    /** The entries of all mappings in a value, at any depth. */
+    public static Stream<Map.Entry<String, Yaml>> fields(Yaml value) {
+        return value.descendants().filter(Yaml::isMapping).flatMap(mapping -> mapping.map().entrySet().stream());
     }
 }

@@ -4,7 +4,6 @@ import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the pod template of a workload. A bare Pod is its own template. */
@@ -67,17 +66,20 @@ public final class PodTemplates {
         return Stream.of("containers", "initContainers").flatMap(key -> podSpec.listAt(key).stream());
     }
 
-    /** The number and the name of a container port, given either. */
-    public static Set<String> portAliases(String target, List<Yaml> containers) {
-        return Set.copyOf(Stream.concat(
-                        Stream.of(target),
-                        containers.stream()
-                                .flatMap(container -> container.listAt("ports").stream())
-                                .map(declared -> Stream.of("name", "containerPort")
-                                        .flatMap(key -> declared.textAt(key).stream())
-                                        .toList())
-                                .filter(names -> names.contains(target))
-                                .flatMap(List::stream))
-                .toList());
+    /** The tolerations that keep a pod on a node with a {@code NoExecute} taint. One without a key tolerates every taint. */
+    public static Stream<Yaml> tolerating(String taint, List<Yaml> tolerations) {
+        return tolerations.stream()
+                .filter(one -> one.textAt("key").orElse(taint).equals(taint)
+                        && one.textAt("effect").orElse("NoExecute").equals("NoExecute"));
+    }
+
+    /** The spec of an object from which pods or claims are created. Operators embed Kubernetes' fields in it at any depth. */
+    public static Stream<Yaml> creatingSpec(Yaml object) {
+        return object
+                .at("spec")
+                .filter(spec -> isWorkload(object)
+                        || KubeObjects.isCustom(object)
+                        || object.is("PersistentVolumeClaim", "kind"))
+                .stream();
     }
 }

@@ -13,7 +13,11 @@ public final class ProductionObjects {
             "(ServiceMonitor|PodMonitor|PrometheusRule|Probe|ScrapeConfig|AlertmanagerConfig)\\.monitoring\\.coreos\\.com"
                     + "|VM(\\w*Scrape|Rule|Probe)\\.operator\\.victoriametrics\\.com|\\w+\\.monitoring\\.googleapis\\.com"
                     + "|Grafana\\w+\\.(grafana\\.)?integreatly\\.org|DNSEndpoint\\.externaldns\\.k8s\\.io"
+                    + "|VolumeSnapshot\\w*\\.snapshot\\.storage\\.k8s\\.io"
                     + "|VerticalPodAutoscaler\\.autoscaling\\.k8s\\.io|[\\w.]+\\.external-secrets\\.io");
+
+    private static final Pattern CONNECTORS =
+            Pattern.compile("cloudflared|tailscale|ngrok|newt|frpc|gluetun|external-dns|ddclient|(.*-)?ddns(-.*)?");
 
     private ProductionObjects() {}
 
@@ -31,5 +35,10 @@ public final class ProductionObjects {
             case "Secret." -> object.textAt("metadata", "name").filter(name -> object.has("sops"));
             default -> Optional.empty();
         };
+    }
+
+    /** Whether a container runs a tunnel, a VPN or a DNS updater, which logs in to an account outside the cluster. */
+    public static boolean isConnector(Yaml container) {
+        return CONNECTORS.matcher(Containers.imageName(container)).matches();
     }
 }

@@ -13,6 +13,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Present;
 import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
@@ -147,6 +148,16 @@ public final class Yaml {
         var settings = DumpSettings.builder().setSplitLines(false).build();
         return new Present(settings)
                 .emitToString(new Serialize(settings).serializeOne(root).iterator());
+    }
+
+    /** The values of a mapping, or the items of a list. */
+    public List<Yaml> children() {
+        return isMapping() ? List.copyOf(map().values()) : listAt();
+    }
+
+    /** This value and everything below it. */
+    public Stream<Yaml> descendants() {
+        return Stream.concat(Stream.of(this), children().stream().flatMap(Yaml::descendants));
     }
 
     /** All scalar values, one per line, for searches that ignore the structure. */
@@ -414,11 +425,7 @@ public final class Yaml {
 
     /** Recursively rejects duplicate and non-scalar keys, which would otherwise fail only on access. */
     public void requireReadable() {
-        if (isMapping()) {
-            map().values().forEach(Yaml::requireReadable);
-        } else if (isList()) {
-            list().forEach(Yaml::requireReadable);
-        }
+        children().forEach(Yaml::requireReadable);
     }
 
     /** Rejects unknown keys, so that a typo is not silently ignored. */

@@ -2,6 +2,7 @@ package aeterna.chaos.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.yaml.Yaml;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
@@ -32,7 +33,7 @@ class FloorGrowthTest {
                         .collect(Collectors.joining("---\n")));
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         var start = threads.getCurrentThreadAllocatedBytes();
-        var rows = view.apply(new Configuration(objects, Manifest.TUNED));
+        var rows = view.apply(new Configuration(new ManifestModel(objects), Manifest.TUNED));
         var allocated = threads.getCurrentThreadAllocatedBytes() - start;
         assertThat(rows).hasSizeGreaterThanOrEqualTo(applications);
         return allocated;
@@ -59,8 +60,8 @@ class FloorGrowthTest {
         var slow = APPLICATION.replace("NAME", "app");
         var fast = slow.replace("periodSeconds: 20", "periodSeconds: 2")
                 .replace("{name: app}, spec", "{name: app, namespace: b}, spec");
-        Function<String, List<Suggestion>> suggestions =
-                text -> Suggestion.of(new Configuration(Yaml.parseAll("test", text), Manifest.TUNED), LIMIT);
+        Function<String, List<Suggestion>> suggestions = text ->
+                Suggestion.of(new Configuration(new ManifestModel(Yaml.parseAll("test", text)), Manifest.TUNED), LIMIT);
 
         assertThat(suggestions.apply(fast + "---\n" + slow))
                 .hasSize(

@@ -1,5 +1,6 @@
 package aeterna.chaos.floor;
 
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
@@ -20,7 +21,7 @@ final class Manifest {
     private Manifest() {}
 
     static RecoveryTime recovery(String manifest, NodeTimers timers, FailureMode failureMode) {
-        return new Configuration(Yaml.parseAll("test", manifest), timers)
+        return new Configuration(new ManifestModel(Yaml.parseAll("test", manifest)), timers)
                 .formulas()
                 .get(0)
                 .after(failureMode);

@@ -2,6 +2,7 @@ package aeterna.chaos.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
@@ -113,7 +114,7 @@ class RecoveryPropertiesTest {
                 Map.of("node-monitor-grace-period", settings.get("grace") + "s"),
                 Map.of(),
                 Map.of("nodeLeaseDurationSeconds", "12"));
-        var formulas = new Configuration(Yaml.parseAll("drawn", text), timers).formulas();
+        var formulas = new Configuration(new ManifestModel(Yaml.parseAll("drawn", text)), timers).formulas();
         assertThat(formulas).hasSize(4);
         return formulas;
     }

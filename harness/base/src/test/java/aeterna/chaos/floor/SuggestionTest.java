@@ -2,11 +2,13 @@ package aeterna.chaos.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +36,7 @@ class SuggestionTest {
         """;
 
     private static Configuration configuration(String manifests, NodeTimers timers) {
-        return new Configuration(Yaml.parseAll("test", manifests), timers);
+        return new Configuration(new ManifestModel(Yaml.parseAll("test", manifests)), timers);
     }
 
     private static Suggestion suggestion(String manifests, NodeTimers timers, FailureMode failureMode) {
@@ -65,7 +67,7 @@ class SuggestionTest {
                     }
                 }
                 var nodes = suggestion.changes().stream().anyMatch(change -> change.startsWith("nodes: "));
-                var written = new Configuration(List.of(cluster), nodes ? Manifest.TUNED : timers);
+                var written = new Configuration(new ManifestModel(List.of(cluster)), nodes ? Manifest.TUNED : timers);
                 assertThat(written.formulas()
                                 .get(0)
                                 .after(suggestion.failureMode())

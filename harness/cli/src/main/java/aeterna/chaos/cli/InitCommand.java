@@ -4,6 +4,7 @@ import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.RemoteChartOptions;
 import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.draft.DraftInputLimit;
 import aeterna.chaos.draft.SourceListDraft;
 import aeterna.chaos.draft.StackDraft;
 import aeterna.chaos.format.Shell;
@@ -162,9 +163,10 @@ final class InitCommand implements Runnable {
 
     private StackDraft fromInput() {
         try {
-            var manifests = CustomManifests.parse(
-                    "standard input",
-                    new String(FileText.limited("standard input", System.in), StandardCharsets.UTF_8));
+            var bytes = FileText.limited("standard input", System.in);
+            DraftInputLimit.checkBytes(bytes.length);
+            var manifests = CustomManifests.parse("standard input", new String(bytes, StandardCharsets.UTF_8));
+            DraftInputLimit.checkObjects(manifests.objects());
             return new StackDraft(
                     named(StackDraft.namespaceOf(manifests).orElse("stack")),
                     Optional.empty(),

@@ -8,6 +8,7 @@ import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
@@ -29,9 +30,10 @@ final class DraftDataClients {
 
     private DraftDataClients() {}
 
-    static List<String> lines(CustomManifests manifests, List<DraftedClient> clients) {
+    static List<String> lines(CustomManifests manifests, List<DraftedClient> clients, DraftNames names) {
         var byOwner = new HashMap<Yaml, List<DraftedClient>>();
         clients.forEach(client -> client.owners().forEach(owner -> ManifestIndex.append(byOwner, owner, client)));
+        var taken = new HashSet<>(clients.stream().map(DraftedClient::name).toList());
         var lines = new ArrayList<String>();
         for (var store :
                 manifests.objects().stream().filter(DataOwners::holdsData).toList()) {
@@ -41,7 +43,7 @@ final class DraftDataClients {
                             || !client.draft().protocol().writeExample().isEmpty())) {
                 continue;
             }
-            var name = StackDraft.validName("data-" + KubeObjects.name(store));
+            var name = names.unique("data-", KubeObjects.name(store), taken);
             var address = own.stream()
                     .flatMap(client -> client.settings().textAt("tcp").stream())
                     .findFirst()

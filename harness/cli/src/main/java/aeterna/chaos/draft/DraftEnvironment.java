@@ -2,6 +2,7 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.manifest.ConfigReference;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
@@ -23,11 +24,9 @@ final class DraftEnvironment {
     private final Map<String, Variable> secretFiles = new LinkedHashMap<>();
     private final List<String> lines = new ArrayList<>();
 
-    DraftEnvironment(ManifestIndex manifests, List<Yaml> workloads) {
+    DraftEnvironment(ManifestIndex manifests, List<PodController> workloads) {
         this.manifests = manifests;
-        for (var workload : workloads) {
-            PodTemplates.spec(workload).ifPresent(this::readPod);
-        }
+        workloads.forEach(workload -> readPod(workload.pod()));
     }
 
     Map<String, Variable> variables() {

@@ -1,15 +1,14 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.custom.plan.ExperimentTime;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.plan.DeclaredExperiments;
-import aeterna.chaos.stackfile.StackFileParser;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,7 +38,8 @@ final class DraftExperiments {
     private final DraftLimits stockLimits;
     private final Duration limit;
     private final List<String> lines = new ArrayList<>();
-    private final Set<String> names = new HashSet<>();
+    private final DraftNames names;
+    private final Set<String> taken = new HashSet<>();
     private Duration total = Duration.ZERO;
 
     /**
@@ -52,13 +52,15 @@ final class DraftExperiments {
     DraftExperiments(
             List<DraftTarget> targets,
             List<DraftTarget> databases,
-            List<Yaml> objects,
+            ManifestModel stack,
+            DraftNames names,
             boolean testbed,
             NodeTimers timers) {
         this.targets = targets;
+        this.names = names;
         this.testbed = testbed;
-        limits = new DraftLimits(objects, timers);
-        stockLimits = new DraftLimits(objects, new NodeTimers("stock", Map.of(), Map.of(), Map.of()));
+        limits = new DraftLimits(stack, timers);
+        stockLimits = new DraftLimits(stack, new NodeTimers("stock", Map.of(), Map.of(), Map.of()));
         limit = longest(limits);
         if (!testbed) {
             targets.stream().filter(target -> !target.is("DaemonSet")).forEach(this::podKill);
@@ -149,7 +151,7 @@ final class DraftExperiments {
     /** The first two are added whatever they take. */
     private void add(String kind, String fault, DraftTarget target, Hold hold, Duration own, List<String> notes) {
         var time = ExperimentTime.of(hold, own, JudgeSettings.DEFAULT);
-        if (names.size() >= 2 && total.plus(time).compareTo(BUDGET) > 0) {
+        if (taken.size() >= 2 && total.plus(time).compareTo(BUDGET) > 0) {
             return;
         }
         total = total.plus(time);
@@ -161,12 +163,7 @@ final class DraftExperiments {
 
     private void write(String kind, String fault, DraftTarget target, Hold hold, List<String> notes) {
         notes.forEach(note -> lines.add("  # " + note));
-        // Charts start all their names alike, so a long name loses its first words.
-        var name = target.name();
-        while (kind.length() + name.length() >= StackFileParser.MAX_NAME && name.contains("-")) {
-            name = name.substring(name.indexOf('-') + 1);
-        }
-        lines.add("  " + StackDraft.unique(kind + "-" + name, names) + ":");
+        lines.add("  " + names.unique(kind + "-", target.name(), taken) + ":");
         lines.add("    fault: {" + fault + (hold.kind() == Hold.Kind.FIXED ? ", duration: " + text(hold.minimum()) : "")
                 + "}");
     }

@@ -5,6 +5,7 @@ import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -71,10 +71,8 @@ record DraftGaps(
                         + ". Its leader is unknown, so faults hit a random pod. Add it under leaders.");
             }
         }
-        // The index has completed copies of some objects.
-        var ids = reached.stream().map(DraftGaps::qualified).collect(Collectors.toSet());
         var others = manifests.objects().stream()
-                .filter(object -> runsPods(object) && !ids.contains(qualified(object)) && !DataOwners.holdsData(object))
+                .filter(object -> runsPods(object) && !reached.contains(object) && !DataOwners.holdsData(object))
                 .map(KubeObjects::title)
                 .toList();
         if (!others.isEmpty()) {
@@ -97,10 +95,6 @@ record DraftGaps(
                         + String.join(", ", same.getValue()) + " only " + same.getKey()
                         + ", which may succeed while data cannot be read or written.")
                 .toList();
-    }
-
-    private static String qualified(Yaml object) {
-        return KubeObjects.namespace(object) + "/" + KubeObjects.id(object);
     }
 
     private boolean isWritten(Yaml store) {
@@ -130,9 +124,9 @@ record DraftGaps(
     }
 
     /** The replicas of a topic are not pods. */
-    private static boolean runsPods(Yaml object) {
+    private boolean runsPods(Yaml object) {
         return KubeObjects.kind(object).matches("Deployment|StatefulSet")
-                ? !object.is("0", "spec", "replicas") && !isIdle(object)
+                ? stack.workload(object).filter(PodController::isStopped).isEmpty() && !isIdle(object)
                 : DataOwners.hasOperatorPods(object)
                         && !KubeObjects.kind(object).endsWith("Topic");
     }

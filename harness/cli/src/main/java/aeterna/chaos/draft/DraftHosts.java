@@ -3,11 +3,13 @@ package aeterna.chaos.draft;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.ConfigReference;
+import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.OperatorKind.KindTrait;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.ProductionObjects;
+import aeterna.chaos.manifest.RouteRule;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,9 +39,9 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
     /** One sentence for each host. */
     List<String> outside() {
         var users = new LinkedHashMap<String, Yaml>();
-        var own = manifests.ofKind("Ingress").stream()
-                .flatMap(ingress -> ingress.listAt("spec", "rules").stream())
-                .flatMap(rule -> rule.textAt("host").stream())
+        var own = manifests.objects().stream()
+                .flatMap(route -> RouteRule.of(route).stream())
+                .flatMap(rule -> rule.host().stream())
                 .collect(Collectors.toSet());
         for (var object : manifests.objects()) {
             var alias = object.textAt("spec", "externalName").filter(name -> object.is("ExternalName", "spec", "type"));
@@ -69,19 +71,14 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
     /** A workload's variables, arguments and mounted files, line by line. */
     private Stream<String> settings(Yaml object) {
         var index = namespaces.get(object.textAt("metadata", "namespace").orElse(namespace));
-        return PodTemplates.workloadSpec(object).stream().flatMap(pod -> {
-            var variables = new DraftEnvironment(index, List.of(object))
+        return index.workload(object).stream().flatMap(workload -> {
+            var pod = workload.pod();
+            var variables = new DraftEnvironment(index, List.of(workload))
                     .variables().entrySet().stream()
                             .flatMap(variable ->
                                     variable.getValue().text().stream().map(text -> variable.getKey() + "=" + text));
             // These include the values with $(REFERENCES), whose host is often literal.
-            var literals = PodTemplates.allContainers(pod)
-                    .flatMap(container -> container.listAt("env").stream())
-                    .map(variable -> variable.textAt("name").orElse("") + "="
-                            + variable.textAt("value").orElse(""));
-            var arguments = PodTemplates.allContainers(pod)
-                    .flatMap(container ->
-                            Stream.of("command", "args").flatMap(key -> container.textListAt(key).stream()));
+            var literals = PodTemplates.allContainers(pod).map(Containers::settings);
             var files = ConfigReference.in(pod)
                     .filter(reference -> !reference.field().endsWith("Ref"))
                     .flatMap(reference ->
@@ -90,7 +87,7 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
                     .filter(file -> !file.getKey().endsWith(".json")
                             || STORE_URL.matcher(file.getValue()).find())
                     .map(Map.Entry::getValue);
-            return Stream.of(variables, literals, arguments, files)
+            return Stream.of(variables, literals, files)
                     .flatMap(texts -> texts)
                     .flatMap(String::lines)
                     .filter(line -> !line.strip().startsWith("#"));

@@ -2,19 +2,17 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.floor.Configuration;
-import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.ContainerProbe;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Recovery times that a sound stack can keep under some node timers: the worst case of the timers, and a margin. */
-final class DraftLimits {
+record DraftLimits(ManifestModel stack, NodeTimers timers) {
     private static final long STEP = 5;
 
     /** For routing and reconnects. */
@@ -34,51 +32,25 @@ final class DraftLimits {
     /** Stands for pods that have no formula. */
     private static final String REPLICATED = "{apiVersion: apps/v1, kind: Deployment, spec: {replicas: 2}}";
 
-    private final Configuration configuration;
-
-    DraftLimits(List<Yaml> objects, NodeTimers timers) {
-        configuration = new Configuration(objects, timers);
-    }
-
     /** The limit, in steps of five seconds; empty if the target cannot recover while the fault lasts. */
     Optional<Duration> after(FailureMode failure, DraftTarget target) {
-        var formula = target.owner()
-                .map(owner -> target.is("Rollout") ? owner.patched(Yaml.parse("pods", REPLICATED)) : owner)
-                .map(owner -> target.service().isPresent()
-                        ? owner.patched(Yaml.parse("replicas", "spec: {replicas: " + (target.single() ? 1 : 2) + "}"))
-                        : owner)
-                .flatMap(configuration::formula);
+        var home = target.service().<ManifestModel>map(DraftService::manifests).orElse(stack);
+        var configuration = new Configuration(home, timers);
+        // A Service can select one pod of a workload, or the pods of several.
+        var formula = target.pods()
+                .map(pods -> configuration.formula(pods.withReplicas(target.single() ? 1 : 2)))
+                .or(() -> target.owner().flatMap(configuration::formula));
         var worst = formula.or(() -> configuration.formula(Yaml.parse("pods", REPLICATED)))
                 .orElseThrow()
                 .after(failure)
                 .most();
-        if (worst.never() || (failure == FailureMode.SILENT && staysOnItsNode(target))) {
+        if (worst.never()) {
             return Optional.empty();
         }
         // The formula of an operator's resource includes its election.
-        var complete = formula.isPresent()
-                && !target.is("Rollout")
-                && target.owner().filter(KubeObjects::isCustom).isPresent();
+        var complete = formula.isPresent() && target.pods().isEmpty();
         var seconds = worst.total().toSeconds() + (complete ? STEP : margin(target));
         return Optional.of(Duration.ofSeconds((seconds + STEP - 1) / STEP * STEP));
-    }
-
-    /** Kubernetes does not replace a StatefulSet's pod on an unreachable node, and a testbed's volumes are node-local. */
-    private static boolean staysOnItsNode(DraftTarget target) {
-        return (target.single() && target.is("StatefulSet"))
-                || target.owner().flatMap(PodTemplates::spec).stream()
-                        .flatMap(pod -> pod.listAt("volumes").stream())
-                        .flatMap(volume -> volume.textAt("persistentVolumeClaim", "claimName").stream())
-                        .anyMatch(claim -> isOnOneNode(claim, target));
-    }
-
-    /** Several pods are assumed to share a claim that the manifests lack. */
-    private static boolean isOnOneNode(String claim, DraftTarget target) {
-        return target.service()
-                .flatMap(service -> service.manifests().object("PersistentVolumeClaim", claim))
-                .map(found -> found.listAt("spec", "accessModes").stream()
-                        .noneMatch(mode -> mode.is("ReadWriteMany") || mode.is("ReadOnlyMany")))
-                .orElse(target.single());
     }
 
     private static long margin(DraftTarget target) {
@@ -109,23 +81,9 @@ final class DraftLimits {
 
     /** How long the probes alone can keep a started pod from being Ready. */
     static Duration probeDelay(DraftTarget target) {
-        return Duration.ofSeconds(target.owner().stream()
-                .flatMap(owner -> PodTemplates.containers(owner).stream())
-                .mapToLong(container -> {
-                    var probes = Stream.of("startupProbe", "readinessProbe")
-                            .flatMap(probe -> container.at(probe).stream())
-                            .toList();
-                    // Both initial delays count from the container's start.
-                    return probes.stream()
-                                    .mapToLong(probe -> probe.numberAt("initialDelaySeconds")
-                                            .orElse(0))
-                                    .max()
-                                    .orElse(0)
-                            + probes.stream()
-                                    .mapToLong(probe ->
-                                            probe.numberAt("periodSeconds").orElse(10))
-                                    .sum();
-                })
+        return Duration.ofSeconds(target.pods().stream()
+                .flatMap(pods -> pods.containers().stream())
+                .mapToLong(ContainerProbe::secondsToReady)
                 .max()
                 .orElse(0));
     }

@@ -1,18 +1,20 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.custom.deploy.DataOwners;
+import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.manifest.OperatorKind;
-import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.ProductionObjects;
 import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,39 +31,88 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
     private static final Pattern SERVING_KEY =
             Pattern.compile("\\b(image(Name)?|containers|services?|backend(Refs|s)?|targetRef)\"?:");
 
-    /** @param chartValues the entries from which a HelmRelease reads values, by the Secret's name */
-    static DraftOmissions of(List<Yaml> objects, String namespace, Map<String, Map<String, String>> chartValues) {
+    /** The entries of {@code omit}. */
+    static List<String> choose(ManifestModel model) {
+        var objects = model.objects();
         var defined = objects.stream()
                 .flatMap(object -> object.textAt("spec", "names", "kind").stream())
                 .collect(Collectors.toSet());
-        var used = objects.stream()
-                .flatMap(object -> PodTemplates.workloadSpec(object).stream())
-                .flatMap(PodTemplates::allContainers)
-                .flatMap(container -> container.listAt("env").stream())
-                .flatMap(variable -> variable.at("valueFrom", "secretKeyRef").stream())
-                .collect(Collectors.groupingBy(
-                        reference -> reference.textAt("name").orElse("")));
-        var omitted = new TreeSet<String>();
-        var secrets = new TreeMap<String, Map<String, String>>();
-        var byOmission = objects.stream().collect(Collectors.partitioningBy(omittable(objects)));
-        var keptKinds = byOmission.get(false).stream().map(KubeObjects::kind).collect(Collectors.toSet());
-        for (var object : byOmission.get(true)) {
-            var secret = ProductionObjects.secretOf(object);
-            if (secret.isPresent() || !defined.contains(KubeObjects.kind(object))) {
-                var shared = object.is("Secret", "kind") || keptKinds.contains(KubeObjects.kind(object));
-                omitted.add(shared ? KubeObjects.id(object) : KubeObjects.kind(object));
+        var unusable = unusable(model);
+        var byOmission = objects.stream()
+                .collect(Collectors.partitioningBy(omittable(objects)
+                        .and(object -> ProductionObjects.secretOf(object).isPresent()
+                                || !defined.contains(KubeObjects.kind(object)))
+                        .or(unusable::contains)));
+        var kept = byOmission.get(false).stream()
+                .flatMap(object -> Stream.of(KubeObjects.kind(object), KubeObjects.id(object)))
+                .collect(Collectors.toSet());
+        return byOmission.get(true).stream()
+                // An entry applies to all namespaces. An encrypted Secret can never stay.
+                .filter(object -> !kept.contains(KubeObjects.id(object)) || object.is("Secret", "kind"))
+                .map(object -> object.is("Secret", "kind")
+                                || unusable.contains(object)
+                                || kept.contains(KubeObjects.kind(object))
+                        ? KubeObjects.id(object)
+                        : KubeObjects.kind(object))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Connectors with the objects that serve only them, and autoscalers that would stop every pod without production's metrics. */
+    private static Set<Yaml> unusable(ManifestModel model) {
+        var unusable = new HashSet<Yaml>();
+        for (var pods : model.podControllers()) {
+            var connector = !pods.containers().isEmpty()
+                    && pods.containers().stream().allMatch(ProductionObjects::isConnector)
+                    && model.podControllers().size() > 1;
+            if (connector) {
+                unusable.add(pods.object());
+                Stream.of("Service", "PodDisruptionBudget")
+                        .flatMap(kind -> model.selecting(kind, pods).stream())
+                        .filter(object -> model.selected(object).size() == 1)
+                        .forEach(unusable::add);
             }
-            secret.ifPresent(name -> {
-                var within = object.textAt("metadata", "namespace").orElse(namespace);
-                var entries = secrets.computeIfAbsent(
-                        within.equals(namespace) ? name : within + "/" + name, any -> new TreeMap<>());
-                used.getOrDefault(name, List.of())
-                        .forEach(reference -> entries.put(reference.get("key").text(), ProductionObjects.TEST_VALUE));
+            if (connector || pods.replicas() == 0) {
+                pods.autoscalers().stream().map(model::definitionOf).forEach(unusable::add);
+            }
+        }
+        unusable.removeIf(HelmHooks::isHook);
+        return unusable;
+    }
+
+    /** @param chartValues the entries from which a HelmRelease reads values, by the Secret's name */
+    static DraftOmissions of(
+            List<Yaml> objects, List<String> omitted, String namespace, Map<String, Map<String, String>> chartValues) {
+        var secrets = new TreeMap<String, Map<String, String>>();
+        for (var object : objects) {
+            ProductionObjects.secretOf(object).ifPresent(name -> {
+                var entries = secrets.computeIfAbsent(secretKey(name, object, namespace), any -> new TreeMap<>());
                 entries.putAll(entries(object));
                 entries.putAll(chartValues.getOrDefault(name, Map.of()));
             });
         }
-        return new DraftOmissions(List.copyOf(omitted), secrets);
+        for (var user : TestChanges.without(omitted, objects)) {
+            KubeObjects.specValues(user, "(?i)(?!configMap).*(secret|password|key).*")
+                    .forEach(reference -> reference
+                            .textAt("secretName")
+                            .or(() -> reference.textAt("name"))
+                            .map(name -> secrets.get(secretKey(name, user, namespace)))
+                            .ifPresent(entries -> usedKeys(reference)
+                                    .forEach(key -> entries.putIfAbsent(key, ProductionObjects.TEST_VALUE))));
+        }
+        return new DraftOmissions(omitted, secrets);
+    }
+
+    /** The key under {@code secrets} for a Secret in an object's namespace. */
+    static String secretKey(String name, Yaml near, String namespace) {
+        var within = near.textAt("metadata", "namespace").orElse(namespace);
+        return within.equals(namespace) ? name : within + "/" + name;
+    }
+
+    private static Stream<String> usedKeys(Yaml reference) {
+        return Stream.concat(Stream.of(reference), reference.listAt("items").stream())
+                .flatMap(entry -> entry.textAt("key").stream());
     }
 
     /** An API group stays as a whole, because a broker needs its topics, and a database its users. */
@@ -111,7 +162,7 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
     /** The objects that would be deployed. */
     List<Yaml> appliedTo(List<Yaml> objects, String namespace) {
         return Stream.concat(
-                        objects.stream().filter(object -> !TestChanges.isAmong(object, omitted)),
+                        TestChanges.without(omitted, objects).stream(),
                         secrets.entrySet().stream()
                                 .map(secret -> Yaml.parse(
                                         "secrets", TestChanges.secret(secret.getKey(), namespace, secret.getValue()))))

@@ -3,6 +3,7 @@ package aeterna.chaos.draft;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
@@ -34,11 +35,7 @@ final class DraftOperators {
     private void read(Yaml resource) {
         var name = KubeObjects.name(resource);
         var kind = OperatorKind.of(resource);
-        var alone = manifests.ofKind(kind.kind()).stream()
-                        .filter(other -> OperatorKind.of(other) == kind)
-                        .limit(2)
-                        .count()
-                == 1;
+        var alone = manifests.ofKind(kind).size() == 1;
         kind.leaderSelector(name, alone)
                 .ifPresent(selector -> leaders.add(DraftLeader.byLabel(name, selector, List.of(resource))));
         switch (kind) {
@@ -46,7 +43,7 @@ final class DraftOperators {
             case CNPG_POOLER ->
                 manifests
                         .object(
-                                "Cluster",
+                                ManifestModel.type(OperatorKind.CNPG_CLUSTER),
                                 resource.textAt("spec", "cluster", "name").orElse(""))
                         .stream()
                         .filter(cluster ->
@@ -210,7 +207,7 @@ final class DraftOperators {
 
     /** The bootstrap Service has the ports of the internal listeners. */
     private void kafka(String name, Yaml resource) {
-        var pools = manifests.ofKind(OperatorKind.KAFKA_NODE_POOL.kind()).stream()
+        var pools = manifests.ofKind(OperatorKind.KAFKA_NODE_POOL).stream()
                 .filter(pool -> pool.is(name, "metadata", "labels", "strimzi.io/cluster"));
         var owners = Stream.concat(Stream.of(resource), pools).toArray(Yaml[]::new);
         resource.listAt("spec", "kafka", "listeners").stream()

@@ -4,9 +4,9 @@ import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.ClientDraft.PortMatch;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ServicePort;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
-import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.Arrays;
@@ -54,7 +54,7 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
 
     /** The number and the name of the container port that it forwards to. */
     Set<String> target() {
-        return PodTemplates.portAliases(port.textAt("targetPort").orElse(number()), service.containers());
+        return Backends.portAliases(Backends.target(port), service.containers());
     }
 
     @Override
@@ -216,12 +216,7 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
         }
         return service.containers().stream()
                 .filter(container -> container.listAt("ports").size() == 1
-                        && container
-                                .listAt("ports")
-                                .get(0)
-                                .textAt("containerPort")
-                                .filter(target()::contains)
-                                .isPresent())
+                        && Backends.isOneOf(container.listAt("ports").get(0), target()))
                 .flatMap(container -> DataStore.of(container).stream())
                 .findFirst()
                 .map(store -> port.patched(Yaml.parse("port", "appProtocol: " + store.port())))

@@ -4,6 +4,7 @@ import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.RouteRule;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
@@ -15,15 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Leads HTTP clients through the stack's Ingresses and HTTPRoutes, and says which of them no client passes. */
 final class DraftRoutes {
-    /** Kinds that also route external traffic, and whose rules are not read. */
-    private static final Set<String> OTHER_KINDS =
-            Set.of("GRPCRoute", "TLSRoute", "TCPRoute", "Route", "IngressRoute", "HTTPProxy", "VirtualService");
 
     private static final String RESTRICTS = ".*/(auth-(type|url|tls-secret)|(white|allow)-?list(-source-range)?)";
 
@@ -73,8 +71,27 @@ final class DraftRoutes {
 
     private Stream<RouteRule> rulesTo(DraftPort port) {
         return byService.getOrDefault(port.service().name(), List.of()).stream()
-                .filter(rule ->
-                        port.port().is(rule.port(), "port") || port.port().is(rule.port(), "name"));
+                .filter(rule -> rule.leadsTo(port.port()));
+    }
+
+    /** Whether a route sends the root path of a host to the Service. */
+    boolean servesRoot(String service) {
+        return byService.getOrDefault(service, List.of()).stream().anyMatch(rule -> rule.matches("/"));
+    }
+
+    /** A direct client whose root path is only a guess asks for a path that a route sends to the port instead. */
+    ClientDraft withRoutedPath(DraftPort port, ClientDraft direct) {
+        var settings = new ArrayList<>(direct.settings());
+        var address = settings.get(0);
+        if (!address.comment().isEmpty() && address.value().equals(YamlText.of(port.address() + "/"))) {
+            var path = rulesTo(port)
+                    .map(rule -> rule.strips() ? "/" : rule.path())
+                    .min(Comparator.comparing(String::length))
+                    .orElse("/");
+            settings.set(
+                    0, new ClientDraft.DraftKey(address.key(), YamlText.of(port.address() + path), address.comment()));
+        }
+        return new ClientDraft(direct.protocol(), direct.service(), settings, direct.obstacle(), direct.match());
     }
 
     /** The client that reaches the port as users do, in place of the direct one. A rule that routes the direct client's path is best. */
@@ -86,6 +103,7 @@ final class DraftRoutes {
         var wanted = address.substring(address.indexOf('/'));
         return rulesTo(port)
                 .filter(rule -> !restricted(rule.route()))
+                .filter(rule -> request(rule, wanted).isPresent() || decides(rule, rule.path()))
                 .sorted(Comparator.comparing(rule -> request(rule, wanted).isEmpty()))
                 .flatMap(rule -> listener(rule).stream().map(listener -> {
                     var known = request(rule, wanted);
@@ -100,16 +118,20 @@ final class DraftRoutes {
                 .findFirst();
     }
 
-    /** Empty also if a rule with a longer path sends the request to another Service. */
     private Optional<String> request(RouteRule rule, String atBackend) {
-        return rule.requestFor(atBackend)
-                .filter(request -> Stream.iterate(
-                                trimmed(request.replaceFirst("\\?.*", "")),
-                                prefix -> prefix.length() > trimmed(rule.path()).length(),
-                                prefix -> prefix.substring(0, prefix.lastIndexOf('/')))
-                        .flatMap(prefix -> byHostAndPath.getOrDefault(List.of(rule.host(), prefix), List.of()).stream())
-                        .noneMatch(other ->
-                                other.matches(request) && !other.service().equals(rule.service())));
+        return rule.requestFor(atBackend).filter(request -> decides(rule, request));
+    }
+
+    /** False if a rule with a longer or an exact path sends the request to another Service. */
+    private boolean decides(RouteRule rule, String request) {
+        var path = trimmed(request.replaceFirst("\\?.*", "")) + "/";
+        return IntStream.range(trimmed(rule.path()).length(), path.length())
+                .filter(end -> path.charAt(end) == '/')
+                .mapToObj(end -> byHostAndPath.getOrDefault(List.of(rule.host(), path.substring(0, end)), List.of()))
+                .flatMap(List::stream)
+                .filter(other -> (other.exact() && !rule.exact())
+                        || !trimmed(other.path()).equals(trimmed(rule.path())))
+                .noneMatch(other -> other.matches(request) && !other.service().equals(rule.service()));
     }
 
     private static boolean restricted(Yaml route) {
@@ -242,8 +264,7 @@ final class DraftRoutes {
         var passed = new HashSet<Yaml>();
         clients.forEach(client -> client.entrance().ifPresent(entrance -> passed.add(entrance.route())));
         return stack.objects().stream()
-                .filter(object -> KubeObjects.kind(object).matches("Ingress|HTTPRoute")
-                        || OTHER_KINDS.contains(KubeObjects.kind(object)))
+                .filter(object -> RouteRule.KINDS.contains(KubeObjects.kind(object)))
                 .filter(route -> !passed.contains(route))
                 .collect(Collectors.groupingBy(
                         this::remedy, LinkedHashMap::new, Collectors.mapping(KubeObjects::title, Collectors.toList())))

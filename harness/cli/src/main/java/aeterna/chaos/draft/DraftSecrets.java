@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the Secrets and ConfigMaps that pods and clients need, and that the manifests lack. */
+/** Finds the Secrets and other objects that pods and clients need, and that the manifests lack. */
 record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namespaces, String namespace) {
     private static final Pattern SECRET_SETTING =
             Pattern.compile("(?im)secret(?:[-_]?name)?[=\\n]([a-z0-9][a-z0-9.-]*)$");
@@ -92,14 +92,14 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
 
     private boolean provided(String kind, String name, String within) {
         var index = namespaces.get(within);
-        return name.isEmpty()
-                || name.equals("kube-root-ca.crt")
+        // The testbed supplies PriorityClasses.
+        return kind.equals("PriorityClass")
                 || index.object(kind, name).isPresent()
                 || (kind.equals("Secret")
                         && (index.certificate(name).isPresent()
                                 || Stream.of(OperatorKind.values())
                                         .filter(known -> known.has(OperatorKind.KindTrait.STORES_DATA))
-                                        .flatMap(known -> index.ofKind(known.kind()).stream())
+                                        .flatMap(known -> index.ofKind(known).stream())
                                         .anyMatch(resource -> DraftOperators.generates(resource, name))));
     }
 }

@@ -10,7 +10,7 @@ import aeterna.chaos.custom.connect.ServiceRouting;
 import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.draft.DraftedClient.Entrance;
 import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,13 +21,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Chooses the Services that get a client and the groups that have a leader, and records why each other Service is omitted. */
 final class DraftSelection {
     private static final Pattern FRONT_END =
-            Pattern.compile("(.*-)?(front(-?end)?|storefront|web(app|site)?|www|ui|gateway|kong)");
+            Pattern.compile("\\b(front(-?end)?|storefront|web(app|site)?|www|ui|gateway|kong)\\b");
+
+    /** How many Services have each such word in their name. */
+    private final Map<String, Long> frontEndWords;
 
     private final DraftRoutes routes;
     private final boolean inCluster;
@@ -64,6 +68,10 @@ final class DraftSelection {
                         .thenComparing(DraftService::publishesUnready)
                         .thenComparing(service -> service.leaderLabel().isEmpty()))
                 .toList();
+        frontEndWords = services.stream()
+                .filter(service -> !service.headless())
+                .flatMap(service -> FRONT_END.matcher(service.name()).results())
+                .collect(Collectors.groupingBy(MatchResult::group, Collectors.counting()));
         var members = services.stream()
                 .filter(DraftService::selectsOnePod)
                 .collect(Collectors.groupingBy(
@@ -106,7 +114,7 @@ final class DraftSelection {
                         "it is in another namespace. To test it, add a client with this name as its address"));
     }
 
-    /** The web application that users call: one that is exposed, is named as a front end, or calls others while no other calls it. */
+    /** The application that users call. Routes decide first, then which Services call each other, and then names. */
     private Optional<DraftedClient> entryPoint(DraftHosts hosts) {
         var calls = new HashMap<String, List<String>>();
         clients.forEach(client -> calls.put(
@@ -116,24 +124,41 @@ final class DraftSelection {
                         .distinct()
                         .filter(name -> !name.equals(client.name()))
                         .toList()));
+        var applications = clients.stream()
+                .filter(DraftedClient::mayBeApplication)
+                .map(DraftedClient::name)
+                .collect(Collectors.toSet());
         var called = calls.values().stream().flatMap(List::stream).collect(Collectors.toSet());
         return clients.stream()
-                .filter(client -> client.has(Feature.HEADERS) && !client.blocked())
-                .filter(client -> client.isExposed()
+                .filter(client -> client.mayBeApplication() && !client.blocked())
+                // Where not all clients fit, the stores must not displace every application.
+                .filter(client -> clients.size() > StackFile.MAX_CLIENTS
+                        || client.isExposed()
                         || isFrontEnd(client.name())
                         || (!called.contains(client.name())
                                 && !calls.get(client.name()).isEmpty()))
                 .min(Comparator.comparing(
                                 (DraftedClient client) -> client.entrance().isEmpty())
+                        .thenComparing(client -> !client.isRouted())
+                        .thenComparing(client -> !routes.servesRoot(client.name()))
                         .thenComparing(client -> !client.isExposed())
                         .thenComparing(client -> called.contains(client.name()))
+                        .thenComparing(client -> !client.has(Feature.HEADERS))
+                        // A worker also calls its queue and its stores, but rarely several applications.
+                        .thenComparing(client -> calls.get(client.name()).stream()
+                                        .filter(applications::contains)
+                                        .count()
+                                < 2)
                         .thenComparing(client -> !isFrontEnd(client.name()))
                         .thenComparing(client -> -calls.get(client.name()).size()));
     }
 
-    /** Its settings often name no backend, because the browser or a file in its image does. */
-    private static boolean isFrontEnd(String service) {
-        return FRONT_END.matcher(service).matches();
+    /** A word that several Services share is their release's name, unless it comes last. */
+    private boolean isFrontEnd(String service) {
+        return FRONT_END
+                .matcher(service)
+                .results()
+                .anyMatch(word -> word.end() == service.length() || frontEndWords.getOrDefault(word.group(), 0L) == 1);
     }
 
     /** Without an application, the stack is an ingress controller, an unknown operator's resource, or an exporter. */
@@ -222,7 +247,8 @@ final class DraftSelection {
         var reason = exclusion.apply(port).or(() -> readOnly(service, draft)).or(() -> duplicate(port));
         if (reason.isEmpty()) {
             podsOf(service).forEach(pods -> ManifestIndex.append(chosen, pods, port));
-            var client = routes.through(port, draft).orElse(new DraftedClient(draft, service, Optional.empty()));
+            var client = routes.through(port, draft)
+                    .orElse(new DraftedClient(routes.withRoutedPath(port, draft), service, Optional.empty()));
             clients.add(obstacle(client, client.entrance().map(Entrance::port).orElse(port))
                     .map(client::blockedBy)
                     .orElse(client));
@@ -230,7 +256,7 @@ final class DraftSelection {
         return reason;
     }
 
-    private static boolean isOnlyPortOfFrontEnd(DraftPort port) {
+    private boolean isOnlyPortOfFrontEnd(DraftPort port) {
         var service = port.service();
         return isFrontEnd(service.name())
                 && service.ports().size() == 1
@@ -315,8 +341,11 @@ final class DraftSelection {
     private Optional<String> blockingPolicy(DraftPort port) {
         var service = port.service();
         var labels = new HashMap<>(service.selector());
-        service.workloads().stream().findFirst().ifPresent(workload -> labels.putAll(PodTemplates.labels(workload)));
-        return ClientPolicies.blocking(service.manifests().policiesFor(labels), labels, port.target(), true).stream()
+        var pods = service.pods().stream().findFirst();
+        pods.ifPresent(workload -> workload.labels().forEach(labels::putIfAbsent));
+        var policies = pods.map(workload -> service.manifests().selecting("NetworkPolicy", workload))
+                .orElse(service.manifests().ofKind("NetworkPolicy"));
+        return ClientPolicies.blocking(policies, labels, port.target(), true).stream()
                 .findFirst()
                 .map(policy -> "the NetworkPolicy " + policy
                         + " admits no client from outside the namespace. Allow ingress to this port for the test");

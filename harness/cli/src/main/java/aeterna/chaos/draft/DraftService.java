@@ -1,27 +1,28 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
-import aeterna.chaos.manifest.Selector;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** What the manifests of one namespace reveal about a Service: its pods, their role, and who can reach it. */
 final class DraftService {
     private final Yaml object;
     private final ManifestIndex manifests;
-    private final List<Yaml> workloads;
+    private final List<PodController> pods;
     private DraftEnvironment environment;
 
     DraftService(Yaml object, ManifestIndex manifests) {
         this.object = object;
         this.manifests = manifests;
-        workloads = selected();
+        // The settings of the pods that an operator creates are unknown.
+        pods = manifests.behind(object).stream()
+                .filter(one -> !one.isJob() && manifests.isDeclared(one.object()))
+                .toList();
     }
 
     Yaml object() {
@@ -41,11 +42,11 @@ final class DraftService {
     }
 
     boolean headless() {
-        return object.is("None", "spec", "clusterIP");
+        return Backends.isHeadless(object);
     }
 
     boolean selectsOnePod() {
-        return selector().keySet().stream().anyMatch(PodTemplates.IDENTITY_LABELS::contains);
+        return Backends.isForOnePod(object);
     }
 
     /** Whether it selects one pod, and is numbered like it. Otherwise that pod has a role, such as the primary. */
@@ -55,33 +56,16 @@ final class DraftService {
 
     /** The workloads whose pods it selects. */
     List<Yaml> workloads() {
-        return workloads;
+        return pods.stream().map(PodController::object).toList();
     }
 
-    /** Role labels are set on running pods, so a pod template may lack them. */
-    private List<Yaml> selected() {
-        var pod = selector().get(PodTemplates.POD_NAME);
-        if (pod != null) {
-            return manifests.object("StatefulSet", pod.replaceFirst("-\\d+$", "")).stream()
-                    .toList();
-        }
-        var shared = new HashMap<>(selector());
-        PodTemplates.IDENTITY_LABELS.forEach(shared::remove);
-        var selector = Selector.ofLabels(shared);
-        var exact = workloadsWith(shared, selector::matches);
-        shared.keySet().retainAll(selector.withoutRoles().orElse(selector).keys());
-        return exact.isEmpty() ? workloadsWith(shared, selector::selectsByRole) : exact;
-    }
-
-    private List<Yaml> workloadsWith(Map<String, String> required, Predicate<Map<String, String>> matching) {
-        return manifests.candidatesFor(required).stream()
-                .filter(workload -> matching.test(PodTemplates.labels(workload)))
-                .toList();
+    List<PodController> pods() {
+        return pods;
     }
 
     DraftEnvironment environment() {
         if (environment == null) {
-            environment = new DraftEnvironment(manifests, workloads);
+            environment = new DraftEnvironment(manifests, pods);
         }
         return environment;
     }
@@ -97,27 +81,23 @@ final class DraftService {
 
     /** Whether the manifests show that it has no pods. An operator may create pods that no manifest describes. */
     boolean withoutPods() {
-        return workloads().isEmpty() ? manifests.hasWorkloads() && !manifests.hasOperators() : replicas() == 0;
+        return pods.isEmpty()
+                ? !manifests.podControllers().isEmpty() && !manifests.hasOperators()
+                : pods.stream().allMatch(PodController::isStopped);
     }
 
     int replicas() {
-        return workloads().stream().mapToInt(manifests::replicas).sum();
+        return pods.stream().mapToInt(PodController::replicas).sum();
     }
 
     List<Yaml> containers() {
-        return workloads().stream()
-                .flatMap(workload -> PodTemplates.containers(workload).stream())
-                .toList();
+        return pods.stream().flatMap(one -> one.containers().stream()).toList();
     }
 
     /** Whether its pods are known, and none of their containers or sidecars has a port of that name. */
     boolean lacksPort(String name) {
-        return !workloads().isEmpty()
-                && workloads().stream()
-                        .flatMap(workload -> PodTemplates.spec(workload).stream())
-                        .flatMap(PodTemplates::allContainers)
-                        .flatMap(container -> container.listAt("ports").stream())
-                        .noneMatch(port -> port.is(name, "name"));
+        return !pods.isEmpty()
+                && pods.stream().flatMap(one -> Backends.ports(one).stream()).noneMatch(port -> port.is(name, "name"));
     }
 
     /** Whether its selector or its name marks it as the Service for writes. */
@@ -127,7 +107,7 @@ final class DraftService {
 
     /** Whether an Argo Rollout sends only the trial traffic of a new version to it. */
     boolean isForNewVersion() {
-        return workloads.stream()
+        return workloads().stream()
                 .anyMatch(one -> one.is(name(), "spec", "strategy", "canary", "canaryService")
                         || one.is(name(), "spec", "strategy", "blueGreen", "previewService"));
     }
@@ -148,9 +128,9 @@ final class DraftService {
                         || (label.getValue().equals("true") && isLeaderFlag(label.getKey())))
                 // A label in the pod template is on every replica.
                 .filter(label -> replicas() <= 1
-                        || workloads().stream()
-                                .noneMatch(workload ->
-                                        PodTemplates.labels(workload).containsKey(label.getKey())))
+                        || pods.stream()
+                                .noneMatch(one ->
+                                        label.getValue().equals(one.labels().get(label.getKey()))))
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .findFirst();
     }

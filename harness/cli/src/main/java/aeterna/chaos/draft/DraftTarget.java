@@ -1,6 +1,8 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
@@ -56,9 +58,9 @@ record DraftTarget(String name, String keys, Optional<Yaml> owner, Optional<Draf
     private static List<DraftTarget> behind(DraftService service, String namespace) {
         var home = service.manifests().namespace();
         var elsewhere = home.equals(namespace) ? "" : ", namespace: " + YamlText.of(home);
-        var workloads = service.workloads().stream()
-                .filter(workload -> KubeObjects.kind(workload).matches("Deployment|StatefulSet|DaemonSet"))
-                .filter(workload -> service.manifests().replicas(workload) > 0)
+        var workloads = service.pods().stream()
+                .filter(pods -> ObjectId.WORKLOAD_KINDS.contains(pods.kind()) && !pods.isStopped())
+                .map(PodController::object)
                 .toList();
         if (workloads.isEmpty() || service.selectsOnePod()) {
             return List.of(new DraftTarget(
@@ -79,11 +81,16 @@ record DraftTarget(String name, String keys, Optional<Yaml> owner, Optional<Draf
     /** Whether no other pod can take over. */
     boolean single() {
         return service.filter(one -> !one.workloads().isEmpty())
-                .map(one -> one.selectsOnePod() || one.replicas() == 1)
+                .map(one -> one.selectsOnePod() || one.replicas() < 2)
                 .orElse(false);
     }
 
     boolean is(String kind) {
         return owner.filter(object -> KubeObjects.kind(object).equals(kind)).isPresent();
+    }
+
+    /** Their workload; empty if an operator creates it. */
+    Optional<PodController> pods() {
+        return service.flatMap(one -> owner.filter(one.workloads()::contains).flatMap(one.manifests()::workload));
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.ClientKeys;
+import aeterna.chaos.manifest.ConfigReference;
 import aeterna.chaos.yaml.YamlText;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,12 +22,10 @@ final class DraftTls {
     /** For the certificate that the Service's pods mount. */
     static ClientDraft addTo(ClientDraft draft, DraftService service) {
         var manifests = service.manifests();
-        return service.workloads().stream()
-                .flatMap(workload -> workload.listAt("spec", "template", "spec", "volumes").stream())
-                .flatMap(volume -> Stream.concat(
-                        volume.textAt("secret", "secretName").stream(),
-                        volume.listAt("projected", "sources").stream()
-                                .flatMap(source -> source.textAt("secret", "name").stream())))
+        return service.pods().stream()
+                .flatMap(pods -> ConfigReference.in(pods.pod()))
+                .filter(reference -> reference.field().equals("secret"))
+                .map(reference -> reference.name().text())
                 .filter(secret -> secret.matches("[a-z0-9][a-z0-9.-]*"))
                 .filter(secret -> isCertificate(manifests, secret) || secret.matches(".*(tls|ssl|cert|crt).*"))
                 .min(Comparator.comparing((String secret) -> !isCertificate(manifests, secret))

@@ -3,6 +3,7 @@ package aeterna.chaos.draft;
 import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.extension.Arguments;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +64,17 @@ record DraftedClient(
     /** A database whose login is unknown gets a TCP client. */
     boolean reachesDatabase() {
         return has(Feature.RAW) ? draft.match() == ClientDraft.PortMatch.STORE_NAME : writes() && !has(Feature.QUEUE);
+    }
+
+    /** Whether it speaks HTTP, or an unknown protocol to pods that run no known store. */
+    boolean mayBeApplication() {
+        return has(Feature.HEADERS)
+                || (draft.match() == ClientDraft.PortMatch.UNKNOWN
+                        && owners.stream().allMatch(owner -> DataStore.in(owner).isEmpty()));
+    }
+
+    boolean isRouted() {
+        return service.filter(one -> one.manifests().isRouted(one.name())).isPresent();
     }
 
     boolean isExposed() {

@@ -2,12 +2,12 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.ManifestModel;
+import aeterna.chaos.manifest.RouteRule;
 import aeterna.chaos.manifest.SecretText;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,46 +16,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The objects of one namespace, indexed so that a draft never scans all of them for each Service. */
-final class ManifestIndex {
-    private static final Set<String> WORKLOADS =
-            Set.of("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Rollout");
-
+/** The model of one namespace, with the further lookups that a draft needs for each Service. */
+final class ManifestIndex extends ManifestModel {
     private final String namespace;
     private final List<ClientProtocol> protocols;
-    private final List<Yaml> objects = new ArrayList<>();
-    private final Map<String, List<Yaml>> byKind = new HashMap<>();
-    private final Map<String, List<Yaml>> byName = new HashMap<>();
-    private final Map<Map.Entry<String, String>, List<Yaml>> workloads = new HashMap<>();
-    private final Map<Optional<Map.Entry<String, String>>, List<Yaml>> policies = new HashMap<>();
-    private final Map<String, Integer> minReplicas = new HashMap<>();
+    private final Map<String, List<Yaml>> byName;
     private final Map<String, Yaml> certificates = new HashMap<>();
     private final Set<String> routed = new HashSet<>();
     private final Set<String> calledByApiServer = new HashSet<>();
     private final Map<String, DraftService> services = new LinkedHashMap<>();
-    private boolean hasOperators;
+    private final boolean hasOperators;
 
     private ManifestIndex(String namespace, List<Yaml> objects, List<ClientProtocol> protocols) {
+        super(objects);
         this.protocols = protocols;
         this.namespace = namespace;
-        var deployments = objects.stream()
-                .filter(object -> object.is("Deployment", "kind"))
-                .collect(Collectors.toMap(KubeObjects::name, object -> object, (first, other) -> first));
-        // A Rollout can borrow the pod template of a Deployment.
-        for (var object : objects) {
-            add(object.textAt("spec", "workloadRef", "name")
-                    .map(deployments::get)
-                    .flatMap(deployment -> deployment.at("spec", "template"))
-                    .map(template -> object.patched(template.under("spec", "template")))
-                    .orElse(object));
-        }
-        for (var policy : ofKind("NetworkPolicy")) {
-            append(policies, rarest(policy.textsAt("spec", "podSelector", "matchLabels")), policy);
-        }
-        ofKind("Service")
-                .forEach(service -> services.putIfAbsent(KubeObjects.name(service), new DraftService(service, this)));
+        byName = objects.stream().collect(Collectors.groupingBy(KubeObjects::name));
+        hasOperators = objects.stream().anyMatch(KubeObjects::isCustom);
+        objects.forEach(this::add);
     }
 
     /** An index for each namespace. Objects that name none are in the stack's, which is always present. */
@@ -75,26 +54,14 @@ final class ManifestIndex {
     }
 
     private void add(Yaml object) {
-        var kind = KubeObjects.kind(object);
-        objects.add(object);
-        append(byKind, kind, object);
-        append(byName, KubeObjects.name(object), object);
-        hasOperators |= KubeObjects.isCustom(object);
-        if (WORKLOADS.contains(kind)) {
-            PodTemplates.labels(object).entrySet().forEach(label -> append(workloads, label, object));
-        }
+        RouteRule.services(object).forEach(routed::add);
         object.listAt("webhooks")
                 .forEach(hook -> hook.textAt("clientConfig", "service", "name").ifPresent(calledByApiServer::add));
-        switch (kind) {
+        switch (KubeObjects.kind(object)) {
+            case "Service" -> services.putIfAbsent(KubeObjects.name(object), new DraftService(object, this));
             case "APIService" -> object.textAt("spec", "service", "name").ifPresent(calledByApiServer::add);
-            case "Ingress", "HTTPRoute" -> RouteRule.of(object).forEach(rule -> routed.add(rule.service()));
-            case "Route" -> object.textAt("spec", "to", "name").ifPresent(routed::add);
             case "Certificate" ->
                 object.textAt("spec", "secretName").ifPresent(secret -> certificates.putIfAbsent(secret, object));
-            case "HorizontalPodAutoscaler" ->
-                object.textAt("spec", "scaleTargetRef", "name")
-                        .ifPresent(target -> minReplicas.put(
-                                target, object.numberAt("spec", "minReplicas").orElse(1)));
             default -> {}
         }
     }
@@ -108,61 +75,21 @@ final class ManifestIndex {
         return protocols;
     }
 
-    List<Yaml> objects() {
-        return objects;
-    }
-
-    List<Yaml> ofKind(String kind) {
-        return byKind.getOrDefault(kind, List.of());
-    }
-
     List<Yaml> named(String name) {
         return byName.getOrDefault(name, List.of());
     }
 
     Optional<Yaml> object(String kind, String name) {
-        return named(name).stream().filter(object -> object.is(kind, "kind")).findFirst();
+        return named(kind, name, "");
     }
 
     List<DraftService> services() {
         return List.copyOf(services.values());
     }
 
-    boolean hasWorkloads() {
-        return WORKLOADS.stream().anyMatch(byKind::containsKey);
-    }
-
     /** Whether there is a custom resource, whose operator may create more objects. */
     boolean hasOperators() {
         return hasOperators;
-    }
-
-    /** The workloads with the rarest of those labels that any workload has. They include all that have every such label. */
-    List<Yaml> candidatesFor(Map<String, String> labels) {
-        return rarest(labels).map(workloads::get).orElse(List.of());
-    }
-
-    private Optional<Map.Entry<String, String>> rarest(Map<String, String> labels) {
-        return labels.entrySet().stream()
-                .filter(workloads::containsKey)
-                .min(Comparator.comparing(label -> workloads.get(label).size()));
-    }
-
-    /** The NetworkPolicies that may select a pod with these labels. */
-    List<Yaml> policiesFor(Map<String, String> labels) {
-        return Stream.concat(
-                        Stream.of(Optional.<Map.Entry<String, String>>empty()),
-                        labels.entrySet().stream().map(Optional::of))
-                .flatMap(label -> policies.getOrDefault(label, List.of()).stream())
-                .toList();
-    }
-
-    /** The least number of a workload's pods. A DaemonSet counts as two, because a testbed has at least that many workers. */
-    int replicas(Yaml workload) {
-        var stated = workload.numberAt("spec", "replicas").orElse(1);
-        return KubeObjects.kind(workload).equals("DaemonSet")
-                ? 2
-                : stated == 0 ? 0 : minReplicas.getOrDefault(KubeObjects.name(workload), stated);
     }
 
     /** Whether an Ingress or a route names the Service. */

@@ -4,6 +4,7 @@ import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.RenderedSource;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.manifest.RenderCommand;
@@ -27,6 +28,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Generates a stack file from sources that are deployed in the given order.
@@ -59,6 +61,9 @@ public record SourceListDraft(
      * @param timers those of a testbed whose stack file names none
      */
     public String verifiedText(String schema, Programs programs, NodeTimers timers) {
+        DraftInputLimit.checkFiles(sources.stream()
+                .filter(source -> !isChart(source) && !RemoteManifests.isUrl(source))
+                .map(Path::of));
         var inputs = GitOps.TestInputs.guessed();
         var entries = entries(programs, inputs);
         var secrets = new TreeMap<String, Yaml>();
@@ -73,15 +78,24 @@ public record SourceListDraft(
             var objects = rendered.get(i).objects();
             (i < rendered.size() - 1 && isPlatform(objects) ? platform : application).addAll(objects);
         }
-        var namespace = StackDraft.namespaceOf(new CustomManifests(application)).orElse(name);
-        var omissions = DraftOmissions.of(
-                Stream.concat(platform.stream(), application.stream()).toList(), namespace, inputs.secrets());
+        var objects = Stream.concat(platform.stream(), application.stream()).toList();
+        DraftInputLimit.checkObjects(objects);
+        var omitted = DraftOmissions.choose(new ManifestModel(objects));
+        var namespace = StackDraft.namespaceOf(new CustomManifests(TestChanges.without(omitted, application)))
+                .orElse(name);
+        var omissions = DraftOmissions.of(objects, omitted, namespace, inputs.secrets());
         var deploy = new StringJoiner("\n", "\n", "");
         entries.forEach(entry -> deploy.add("  - " + entry));
         if (!inputs.variables().isEmpty()) {
             deploy.add("# Check before running: the values under 'variables' are guessed.");
         }
         omissions.lines().forEach(deploy::add);
+        var created = rendered.stream()
+                .map(source -> source.step().namespace().orElse(name))
+                .collect(Collectors.toSet());
+        new DraftReferences(objects, omissions, namespace)
+                .sentences(created)
+                .forEach(sentence -> deploy.add(StackDraft.CHECK + StringUtils.normalizeSpace(sentence)));
         return new StackDraft(
                                 name,
                                 Optional.of(deploy.toString()),

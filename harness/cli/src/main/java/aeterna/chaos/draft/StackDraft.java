@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -41,7 +40,7 @@ import org.apache.commons.lang3.StringUtils;
  */
 public record StackDraft(
         String name, Optional<String> deploy, CustomManifests manifests, List<Yaml> platform, NodeTimers timers) {
-    private static final String CHECK = "# Check before running: ";
+    static final String CHECK = "# Check before running: ";
     private static final String GUESSED = "  # guessed: ";
 
     /** Converts any text to a valid name for a stack, a client or a group with a leader. */
@@ -86,8 +85,24 @@ public record StackDraft(
         if (!addOns.containsAll(counts.keySet())) {
             counts.keySet().removeAll(addOns);
         }
+        // Objects without a namespace are an application of their own if their Services select their pods.
+        long unnamed = namespaces.get("").services().stream()
+                        .anyMatch(service -> !service.pods().isEmpty())
+                ? counts.get("")
+                : 0L;
         counts.remove("");
-        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+        return counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .filter(most ->
+                        most.getValue() >= unnamed || needsUnnamed(namespaces.get(most.getKey()), namespaces.get("")))
+                .map(Map.Entry::getKey);
+    }
+
+    /** Whether one of a namespace's Services selects pods that name no namespace. */
+    private static boolean needsUnnamed(ManifestIndex named, ManifestIndex unnamed) {
+        return named.services().stream()
+                .anyMatch(service -> service.pods().isEmpty()
+                        && !unnamed.behind(service.object()).isEmpty());
     }
 
     /**
@@ -113,12 +128,14 @@ public record StackDraft(
         var addresses = new DraftHosts(manifests, namespaces, namespace);
         var selection = new DraftSelection(services, namespaces.get(namespace), routes, addresses, deploy.isEmpty());
         var clientLines = new ArrayList<String>();
-        var clients = clients(selection, clientLines);
-        var leaders = leaders(selection, clients);
+        var names = new DraftNames(everything);
+        var clients = clients(selection, names, clientLines);
+        var leaders = leaders(selection, names, clients);
         var experiments = new DraftExperiments(
                 DraftTarget.of(clients.values(), leaders, namespace),
                 DraftTarget.of(databases(selection, clients), leaders, namespace),
-                everything,
+                namespaces.get(namespace),
+                names,
                 deploy.isPresent(),
                 timers);
 
@@ -140,8 +157,17 @@ public record StackDraft(
         var several = services.stream()
                 .anyMatch(service -> !service.manifests().namespace().equals(namespace));
         if (several || !namespace.equals(name)) {
+            var mixed = several
+                    || services.stream()
+                            .anyMatch(service ->
+                                    KubeObjects.namespace(service.object()).isEmpty());
             lines.add("namespace: " + YamlText.of(namespace)
-                    + (several ? GUESSED + "the Services are in several namespaces" : ""));
+                    + (mixed
+                            ? GUESSED
+                                    + (several
+                                            ? "the Services are in several namespaces"
+                                            : "some Services name no namespace")
+                            : ""));
         }
         deploy.ifPresentOrElse(
                 source -> {
@@ -150,7 +176,7 @@ public record StackDraft(
                 },
                 () -> lines.add("# There is no 'deploy' key: the stack must already be running."));
         lines.addAll(clientLines);
-        lines.addAll(DraftDataClients.lines(manifests.in(namespace), selection.clients()));
+        lines.addAll(DraftDataClients.lines(manifests.in(namespace), selection.clients(), names));
         if (!leaders.isEmpty()) {
             lines.add("leaders:");
             leaders.forEach(leader -> lines.add("  " + YamlText.of(leader.name()) + ": {" + leader.keys() + "}"));
@@ -174,16 +200,16 @@ public record StackDraft(
     }
 
     /** The leaders with valid names: those that a label identifies, and one behind each other client that can find one. */
-    private List<DraftLeader> leaders(DraftSelection selection, Map<String, DraftedClient> clients) {
+    private List<DraftLeader> leaders(DraftSelection selection, DraftNames names, Map<String, DraftedClient> clients) {
         var leaders = new ArrayList<>(selection.leaders());
         clients.forEach((name, client) -> {
             if (leaders.stream().allMatch(leader -> Collections.disjoint(leader.owners(), client.owners()))) {
                 DraftLeader.behind(name, client, deploy.isPresent()).ifPresent(leaders::add);
             }
         });
-        var names = new HashSet<String>();
+        var taken = new HashSet<String>();
         return leaders.stream()
-                .map(leader -> new DraftLeader(unique(leader.name(), names), leader.keys(), leader.owners()))
+                .map(leader -> new DraftLeader(names.unique("", leader.name(), taken), leader.keys(), leader.owners()))
                 .toList();
     }
 
@@ -212,7 +238,7 @@ public record StackDraft(
     }
 
     /** Adds the {@code clients} section, and returns the enabled clients by name. */
-    private static Map<String, DraftedClient> clients(DraftSelection selection, List<String> lines) {
+    private static Map<String, DraftedClient> clients(DraftSelection selection, DraftNames names, List<String> lines) {
         var clients = selection.clients();
         var omitted = selection.omitted();
         if (clients.isEmpty()) {
@@ -225,16 +251,16 @@ public record StackDraft(
                             + StackFile.REFERENCE);
         }
         lines.add("clients:");
-        var names = new HashSet<String>();
+        var taken = new HashSet<String>();
         var enabled = new LinkedHashMap<String, DraftedClient>();
 
         var explained = false;
         for (var drafted : clients) {
             var client = drafted.draft();
-            var name = unique(drafted.name(), names);
+            var name = names.unique("", drafted.name(), taken);
             var obstacle = client.obstacle()
                     .or(() -> Optional.of("a stack has at most " + StackFile.MAX_CLIENTS + " clients")
-                            .filter(reason -> names.size() > StackFile.MAX_CLIENTS));
+                            .filter(reason -> taken.size() > StackFile.MAX_CLIENTS));
             var disabled = obstacle.isPresent() && !enabled.isEmpty();
             obstacle.ifPresent(
                     reason -> lines.add("  # " + (disabled ? "Disabled: " : "Check before running: ") + reason + "."));
@@ -261,16 +287,6 @@ public record StackDraft(
         }
         omitted.forEach((service, reason) -> lines.add("  # No client for " + service + ": " + reason + "."));
         return enabled;
-    }
-
-    static String unique(String text, Set<String> taken) {
-        var name = validName(text);
-        for (var number = 2; !taken.add(name); number++) {
-            var suffix = "-" + number;
-            name = validName(
-                    name.substring(0, Math.min(name.length(), StackFileParser.MAX_NAME - suffix.length())) + suffix);
-        }
-        return name;
     }
 
     /** The types of the application's objects that no source defines. */

@@ -145,7 +145,8 @@ public final class OwnStack extends ComponentStack {
     @API(status = INTERNAL)
     public List<String> adaptations() {
         return Stream.concat(
-                        file.source().stream().flatMap(deploy -> deploy.changes().statements().stream()),
+                        file.source().stream()
+                                .flatMap(deploy -> deploy.changes().statements(manifests.objects()).stream()),
                         component().clientSide().adaptations().stream())
                 .toList();
     }

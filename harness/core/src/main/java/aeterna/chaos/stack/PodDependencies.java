@@ -54,9 +54,9 @@ record PodDependencies(Function<String, List<Yaml>> services) {
 
     private boolean names(String text, PodStartup pod) {
         return services.apply(pod.status().namespace()).stream()
-                .filter(service -> !service.textsAt("spec", "selector").isEmpty()
-                        && Selector.ofLabels(service.textsAt("spec", "selector"))
-                                .matches(pod.status().labels()))
+                .filter(service -> Selector.in(service)
+                        .filter(selector -> selector.matches(pod.status().labels()))
+                        .isPresent())
                 .anyMatch(service -> hasName(text, KubeObjects.name(service)));
     }
 

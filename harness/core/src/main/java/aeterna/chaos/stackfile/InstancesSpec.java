@@ -6,7 +6,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
@@ -79,13 +79,13 @@ public record InstancesSpec(Optional<Map<String, String>> labels, Optional<Integ
     }
 
     private static int targetPort(Cluster cluster, ServiceRef reference, Yaml port, List<PodStatus> pods) {
-        var target = port.textAt("targetPort").orElse(port.get("port").text());
+        var target = Backends.target(port);
         if (target.matches("\\d{1,5}")) {
             return Integer.parseInt(target);
         }
         return pods.stream()
                 .flatMap(pod -> cluster.manifest("v1", "Pod", pod.namespace(), pod.name()).stream())
-                .flatMap(pod -> PodTemplates.portAliases(target, pod.listAt("spec", "containers")).stream())
+                .flatMap(pod -> Backends.portAliases(target, pod.listAt("spec", "containers")).stream())
                 .filter(alias -> alias.matches("\\d{1,5}"))
                 .map(Integer::valueOf)
                 .findFirst()

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 public record TestChanges(List<Yaml> omit, Map<String, Yaml> secrets, Map<String, Yaml> readyPods) {
     public static final TestChanges NONE = new TestChanges(List.of(), Map.of(), Map.of());
 
+    /** Marks a claim whose data source is omitted. */
+    private static final String EMPTIED = "aeterna.chaos/starts-empty";
+
     static TestChanges read(Section file) {
         Stream.of("omit", "secrets", "readyPods")
                 .filter(key -> file.has(key) && !file.has("deploy"))
@@ -49,6 +52,24 @@ public record TestChanges(List<Yaml> omit, Map<String, Yaml> secrets, Map<String
         return omitted.contains(KubeObjects.kind(object)) || omitted.contains(KubeObjects.id(object));
     }
 
+    /** The objects that remain. A claim loses an omitted data source, because it would otherwise stay Pending. */
+    public static List<Yaml> without(List<String> omitted, List<Yaml> objects) {
+        var emptied = Yaml.parse(
+                "omit",
+                "{metadata: {annotations: {" + EMPTIED + ": 'true'}}, spec: {dataSource: null, dataSourceRef: null}}");
+        return objects.stream()
+                .filter(object -> !isAmong(object, omitted))
+                .map(object -> isFilledFrom(omitted, object) ? object.patched(emptied) : object)
+                .toList();
+    }
+
+    private static boolean isFilledFrom(List<String> omitted, Yaml claim) {
+        return claim.is("PersistentVolumeClaim", "kind")
+                && KubeObjects.specValues(claim, "dataSource(Ref)?")
+                        .anyMatch(source -> omitted.contains(KubeObjects.kind(source))
+                                || omitted.contains(KubeObjects.referenced(source)));
+    }
+
     public Map<String, Integer> leastReady() {
         var least = new TreeMap<String, Integer>();
         readyPods.forEach((workload, count) -> least.put(workload, count.number(1, 1000)));
@@ -56,9 +77,12 @@ public record TestChanges(List<Yaml> omit, Map<String, Yaml> secrets, Map<String
     }
 
     /** One phrase for each change, for the conditions of a result. */
-    public List<String> statements() {
+    public List<String> statements(List<Yaml> deployed) {
         var statements = new ArrayList<String>();
         omitted().forEach(name -> statements.add(name + " (omitted)"));
+        deployed.stream()
+                .filter(object -> object.has("metadata", "annotations", EMPTIED))
+                .forEach(claim -> statements.add(KubeObjects.id(claim) + " (empty, without its data source)"));
         secrets.keySet().forEach(name -> statements.add("Secret " + name + " (test values)"));
         leastReady()
                 .forEach((name, count) ->

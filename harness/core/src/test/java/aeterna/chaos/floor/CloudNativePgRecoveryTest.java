@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
@@ -109,7 +110,7 @@ class CloudNativePgRecoveryTest {
         var all = AS_SHIPPED.replace("instances: 3", "instances: 3, postgresql: {synchronous: {number: 2}}");
         assertThat(floor(all, FailureMode.SILENT).never()).isTrue();
         assertThat(floor(all, FailureMode.ABRUPT).never()).isFalse();
-        var one = new Configuration(Yaml.parseAll("test", all), Manifest.TUNED);
+        var one = new Configuration(new ManifestModel(Yaml.parseAll("test", all)), Manifest.TUNED);
         assertThat(one.formulas()
                         .get(0)
                         .afterFollowerFailure(FailureMode.FROZEN)

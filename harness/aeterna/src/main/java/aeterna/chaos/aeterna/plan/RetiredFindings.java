@@ -1,8 +1,8 @@
 package aeterna.chaos.aeterna.plan;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.model.Issue;
 import aeterna.chaos.yaml.Yaml;

@@ -2,8 +2,8 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.kubernetes.lifecycle.ReadinessRules;
 import aeterna.chaos.audit.kubernetes.network.ServiceRules;
-import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
+import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.yaml.Yaml;

@@ -1,10 +1,10 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.disruption.BudgetLimitRules;
 import aeterna.chaos.audit.kubernetes.disruption.BudgetSelectorRules;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.kubernetes.controllers.RolloutRules;
 import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;

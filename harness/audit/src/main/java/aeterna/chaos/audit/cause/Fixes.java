@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PlacedIssue;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Explanation;

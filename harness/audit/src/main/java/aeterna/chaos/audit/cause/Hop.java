@@ -1,6 +1,6 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.RunEvent;

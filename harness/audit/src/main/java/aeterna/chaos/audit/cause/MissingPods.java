@@ -1,12 +1,12 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.admission.ImageRules;
 import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
-import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.scheduling.SpreadRules;
 import aeterna.chaos.audit.kubernetes.scheduling.TolerationRules;
+import aeterna.chaos.manifest.ContainerProbe;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.RunEvent;

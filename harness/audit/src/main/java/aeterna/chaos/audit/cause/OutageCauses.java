@@ -1,9 +1,9 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PlacedIssue;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.audit.stores.replication.RecoveryRules;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;

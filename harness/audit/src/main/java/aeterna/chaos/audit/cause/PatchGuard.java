@@ -1,10 +1,10 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.controllers.SecondReplica;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
 import aeterna.chaos.audit.kubernetes.network.ServiceRules;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.yaml.Yaml;

@@ -1,8 +1,8 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.PodController;
-import aeterna.chaos.audit.kubernetes.pods.StorePods;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.StorePods;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PlacedIssue;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.controllers.RolloutRules;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import aeterna.chaos.audit.kubernetes.scheduling.PendingPodRules;
 import aeterna.chaos.audit.kubernetes.scheduling.SpreadRules;
 import aeterna.chaos.audit.kubernetes.scheduling.VolumeRules;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.PodState;

@@ -1,9 +1,9 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.controllers.SecondReplica;
 import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;

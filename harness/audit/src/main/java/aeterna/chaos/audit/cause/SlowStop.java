@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.yaml.Yaml;

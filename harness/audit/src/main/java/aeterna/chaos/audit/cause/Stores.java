@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PlacedIssue;
-import aeterna.chaos.audit.PodController;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.PodState.PodStep;

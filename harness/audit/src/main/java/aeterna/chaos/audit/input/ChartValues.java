@@ -1,5 +1,6 @@
 package aeterna.chaos.audit.input;
 
+import aeterna.chaos.audit.ProductCharts;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * is a workload with the block's name, its {@code pdb} a budget, its {@code autoscaling} an autoscaler.
  * A missing setting is assumed to be correct, because the chart may supply it.
  */
-final class ChartValues {
+public final class ChartValues {
     /** Software that uses Raft, and therefore needs a majority of its pods. */
     private static final Set<String> VOTERS = Set.of("qdrant", "etcd", "consul", "vault");
 
@@ -24,26 +25,31 @@ final class ChartValues {
 
     /** The objects for several values files. Later files override earlier ones. */
     static List<Yaml> workloads(List<Yaml> values) {
-        var made = new ArrayList<Yaml>();
-        values.stream()
+        var made = values.stream()
                 .filter(Yaml::isMapping)
                 .reduce(Yaml::patched)
-                // Top-level values describe the release's main workload.
-                .ifPresent(all -> {
-                    collect(all.textAt("fullnameOverride").orElse("release"), all, made);
-                    made.addAll(KnownCharts.others(all));
-                });
+                .map(ChartValues::objects)
+                .orElse(List.of());
         // These charts omit the replica count when autoscaling is enabled.
         var scaled = made.stream()
                 .filter(object -> KubeObjects.kind(object).equals("HorizontalPodAutoscaler"))
                 .map(KubeObjects::displayName)
                 .toList();
         return made.stream()
-                .map(KnownCharts::completed)
                 .map(object -> scaled.contains(KubeObjects.displayName(object)) && object.has("spec", "template")
                         ? object.patched(Yaml.parse("values", "{spec: {replicas: null}}"))
                         : object)
                 .toList();
+    }
+
+    private static List<Yaml> objects(Yaml values) {
+        List<Yaml> made = new ArrayList<>();
+        // Top-level values describe the release's main workload.
+        collect(values.textAt("fullnameOverride").orElse("release"), values, made);
+        for (var product : ProductCharts.load().toList()) {
+            made = product.objects(values, made);
+        }
+        return made;
     }
 
     private static void collect(String name, Yaml block, List<Yaml> made) {
@@ -101,7 +107,7 @@ final class ChartValues {
     }
 
     /** An object at the position of a values block, with the block's settings in the spec's fields of the same names. */
-    static Yaml generated(Yaml block, String object, String... settings) {
+    public static Yaml generated(Yaml block, String object, String... settings) {
         return Stream.of(settings)
                 .flatMap(setting -> block.at(setting).map(value -> value.under("spec", setting)).stream())
                 .reduce(block.parseGenerated(object).get(0), Yaml::patched);

@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.rules;
 
 import aeterna.chaos.audit.AllowanceRules;
+import aeterna.chaos.audit.ProductCharts;
 import aeterna.chaos.audit.Rule;
 import java.util.List;
 import java.util.stream.Stream;
@@ -11,7 +12,14 @@ public final class AuditRules {
 
     /** All rules. */
     public static List<Rule> all() {
-        return Stream.of(KubernetesRules.all(), StoreRules.all(), List.of(AllowanceRules.ALLOWED_WITHOUT_REASON))
+        var ofProducts = ProductCharts.load()
+                .flatMap(product -> product.rules().stream())
+                .toList();
+        return Stream.of(
+                        KubernetesRules.all(),
+                        StoreRules.all(),
+                        ofProducts,
+                        List.of(AllowanceRules.ALLOWED_WITHOUT_REASON))
                 .flatMap(List::stream)
                 .toList();
     }

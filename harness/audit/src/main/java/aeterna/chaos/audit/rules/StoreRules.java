@@ -1,7 +1,6 @@
 package aeterna.chaos.audit.rules;
 
 import aeterna.chaos.audit.Rule;
-import aeterna.chaos.audit.stores.AeternaChartRules;
 import aeterna.chaos.audit.stores.monitoring.AlertCoverageRules;
 import aeterna.chaos.audit.stores.monitoring.AlertDeliveryRules;
 import aeterna.chaos.audit.stores.monitoring.AlertExpressionRules;
@@ -85,9 +84,6 @@ public final class StoreRules {
                 AlertCoverageRules.LONG_SCRAPE_INTERVAL,
                 AlertExpressionRules.SHORT_RATE_WINDOW,
                 AlertCoverageRules.STORE_WITHOUT_ALERT,
-                PoolerRules.NO_POOLER,
-                AeternaChartRules.STATIC_READINESS,
-                AeternaChartRules.STARTUP_WITHOUT_DATABASE_WAIT,
-                AeternaChartRules.UNUSED_HELM_VALUE);
+                PoolerRules.NO_POOLER);
     }
 }

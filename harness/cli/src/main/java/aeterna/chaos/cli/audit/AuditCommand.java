@@ -1,5 +1,7 @@
 package aeterna.chaos.cli.audit;
 
+import aeterna.chaos.aeterna.plan.checks.Checklist;
+import aeterna.chaos.aeterna.plan.checks.ChecklistItem;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.AuditBaseline;
 import aeterna.chaos.audit.AuditReport;
@@ -10,8 +12,6 @@ import aeterna.chaos.audit.output.AuditFormat;
 import aeterna.chaos.audit.output.AuditTable;
 import aeterna.chaos.audit.output.AuditText;
 import aeterna.chaos.audit.rules.AuditRules;
-import aeterna.chaos.audit.stores.Checklist;
-import aeterna.chaos.audit.stores.ChecklistItem;
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.help.OptionGroup;
 import aeterna.chaos.cli.options.CliContext;
@@ -197,7 +197,7 @@ public final class AuditCommand implements Callable<Integer> {
             }
             try {
                 if (floors.areAsked()) {
-                    tables.addAll(floors.tables(cliContext.home(), input.objects(), subject.timers()));
+                    tables.addAll(floors.tables(cliContext.home(), manifests, subject.timers()));
                 }
             } catch (Problem noFloors) {
                 problems.add(noFloors);

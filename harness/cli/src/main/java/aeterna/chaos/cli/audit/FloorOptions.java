@@ -4,11 +4,11 @@ import aeterna.chaos.audit.output.AuditTable;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.FloorTable;
 import aeterna.chaos.floor.Suggestion;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.topology.NodeTimersFile;
-import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,11 +51,11 @@ final class FloorOptions {
      *
      * @param usual the node timers if the command line names none; empty for the Kubernetes defaults
      */
-    List<AuditTable> tables(Path home, List<Yaml> objects, String usual) {
+    List<AuditTable> tables(Path home, ManifestModel manifests, String usual) {
         var limit = Optional.ofNullable(promise).map(DurationText::parse);
         var name = timers != null ? timers : usual.isEmpty() ? STOCK : usual;
-        var configuration =
-                new Configuration(objects, new NodeTimersFile(home.resolve("kind-config/node-timers.yaml")).read(name));
+        var configuration = new Configuration(
+                manifests, new NodeTimersFile(home.resolve("kind-config/node-timers.yaml")).read(name));
         if (configuration.formulas().isEmpty()) {
             throw new Problem(
                     "no workload in the input has a known minimum recovery time",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.aeterna.StackImages;
 import aeterna.chaos.aeterna.deploy.StackManifests;
+import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.stack.Profile;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ class FloorOptionsTest {
         assertThat(floors.areAsked()).isEqualTo(options.length > 0);
         var objects = StackManifests.of(AeternaStack.DEFINITION, STACK, Profile.read(STACK, profile), StackImages.of())
                 .objects();
-        return floors.tables(Path.of(""), objects, "tuned").stream()
+        return floors.tables(Path.of(""), new ManifestModel(objects), "tuned").stream()
                 .flatMap(table -> table.lines().stream())
                 .collect(Collectors.joining("\n"))
                 .replaceAll(" +", " ");

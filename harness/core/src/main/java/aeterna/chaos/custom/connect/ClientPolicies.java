@@ -1,8 +1,9 @@
 package aeterna.chaos.custom.connect;
 
 import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PolicyPorts;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.probe.Probes;
 import aeterna.chaos.stackfile.ClientSpec;
@@ -50,13 +51,13 @@ public final class ClientPolicies {
             return List.of();
         }
         var port = client.serviceRef().port(service);
-        var target = port.textAt("targetPort").orElse(port.get("port").text());
         return objects.cluster().pods(namespace, selector).stream()
                 .flatMap(pod -> {
                     var containers = objects.cluster().manifest("v1", "Pod", namespace, pod.name()).stream()
                             .flatMap(found -> found.listAt("spec", "containers").stream())
                             .toList();
-                    return blocking(policies, pod.labels(), PodTemplates.portAliases(target, containers), inCluster)
+                    return blocking(
+                            policies, pod.labels(), Backends.portAliases(Backends.target(port), containers), inCluster)
                             .stream();
                 })
                 .toList();
@@ -65,8 +66,7 @@ public final class ClientPolicies {
     /** The policies for all pods of the clients' namespace that limit egress, unless one of them allows all of it. */
     private static List<String> blockingEgress(List<Yaml> all) {
         var policies = all.stream()
-                .filter(policy ->
-                        policy.textListAt("spec", "policyTypes").contains("Egress") && selects(policy, Map.of()))
+                .filter(policy -> PolicyPorts.closes(policy, "Egress") && selects(policy, Map.of()))
                 .toList();
         var open = policies.stream()
                 .flatMap(policy -> policy.listAt("spec", "egress").stream())
@@ -83,18 +83,14 @@ public final class ClientPolicies {
     public static List<String> blocking(
             List<Yaml> all, Map<String, String> labels, Set<String> port, boolean inCluster) {
         var policies = all.stream()
-                .filter(policy ->
-                        !PolicyExceptions.isCompanion(policy) && restrictsIngress(policy) && selects(policy, labels))
+                .filter(policy -> !PolicyExceptions.isCompanion(policy)
+                        && PolicyPorts.closes(policy, "Ingress")
+                        && selects(policy, labels))
                 .toList();
         var admitted = policies.stream()
                 .flatMap(policy -> policy.listAt("spec", "ingress").stream())
-                .anyMatch(rule -> admitsClients(rule, inCluster) && covers(rule, port));
+                .anyMatch(rule -> admitsClients(rule, inCluster) && PolicyPorts.opens(rule, "TCP", port));
         return admitted ? List.of() : policies.stream().map(KubeObjects::name).toList();
-    }
-
-    static boolean restrictsIngress(Yaml policy) {
-        var types = policy.textListAt("spec", "policyTypes");
-        return types.isEmpty() || types.contains("Ingress");
     }
 
     private static boolean selects(Yaml policy, Map<String, String> labels) {
@@ -115,23 +111,5 @@ public final class ClientPolicies {
                                                 .map(Yaml::scalarText)
                                                 .filter(words -> words.isEmpty() || words.contains("aeterna-chaos"))
                                                 .isPresent()));
-    }
-
-    private static boolean covers(Yaml rule, Set<String> port) {
-        var ports = rule.listAt("ports");
-        return ports.isEmpty()
-                || ports.stream()
-                        .filter(allowed ->
-                                allowed.textAt("protocol").orElse("TCP").equals("TCP"))
-                        .anyMatch(allowed -> allowed.at("port").isEmpty()
-                                || port.stream().anyMatch(target -> includes(allowed, target)));
-    }
-
-    private static boolean includes(Yaml allowed, String target) {
-        return allowed.is(target, "port")
-                || (target.matches("\\d{1,5}")
-                        && allowed.numberAt("port").orElse(Integer.MAX_VALUE) <= Integer.parseInt(target)
-                        && Integer.parseInt(target)
-                                <= allowed.numberAt("endPort").orElse(0));
     }
 }

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.fault.change.PreparedChange;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PolicyPorts;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record PolicyExceptions(Cluster cluster, String entryNode) {
     Optional<String> update(String namespace, boolean needed) {
         var all = cluster.networkPolicies(namespace);
         var walls = all.stream()
-                .filter(policy -> needed && !isCompanion(policy) && ClientPolicies.restrictsIngress(policy))
+                .filter(policy -> needed && !isCompanion(policy) && PolicyPorts.closes(policy, "Ingress"))
                 .toList();
         var names = walls.stream().map(KubeObjects::name).toList();
         all.stream()

@@ -1,5 +1,6 @@
 package aeterna.chaos.custom.connect;
 
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ public record ServiceRouting(Yaml service) {
 
     /** The clients of a headless Service connect to pods directly, so kube-proxy's settings do not apply to them. */
     boolean proxied() {
-        return !has("clusterIP", "None");
+        return !Backends.isHeadless(service);
     }
 
     /** The labels of its pods; empty if they are unknown. */
@@ -40,7 +41,7 @@ public record ServiceRouting(Yaml service) {
     /** @param port the port of the user's Service that the client uses */
     String nodePortService(String client, String namespace, Yaml port, int nodePort) {
         var number = port.numberAt("port").orElseThrow();
-        var target = port.textAt("targetPort").orElse(number.toString());
+        var target = Backends.target(port);
         var spec = new LinkedHashMap<String, Object>();
         spec.put("selector", selector());
         spec.put(

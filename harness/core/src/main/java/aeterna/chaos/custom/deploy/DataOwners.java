@@ -4,8 +4,9 @@ import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.OperatorKind.KindTrait;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
-import java.util.stream.Stream;
 
 /** Recognises the objects whose pods hold data, including the custom resources of unknown operators. */
 public final class DataOwners {
@@ -23,10 +24,11 @@ public final class DataOwners {
     public static boolean hasOperatorPods(Yaml object) {
         return OperatorKind.of(object).has(KindTrait.RUNS_PODS)
                 || (KubeObjects.isCustom(object)
-                        && (specValues(object, POD_COUNT)
+                        && (KubeObjects.specValues(object, POD_COUNT)
                                         .anyMatch(count -> count.numberAt().orElse(0) > 0)
                                 || (KubeObjects.kind(object).matches(STORE_KIND)
-                                        && specValues(object, VOLUME).anyMatch(Yaml::isMapping))));
+                                        && KubeObjects.specValues(object, VOLUME)
+                                                .anyMatch(Yaml::isMapping))));
     }
 
     /** Whether it is a workload or a custom resource that runs a data store or has persistent volumes. */
@@ -35,27 +37,16 @@ public final class DataOwners {
             return hasOperatorPods(object)
                     && (OperatorKind.of(object).has(KindTrait.STORES_DATA)
                             || KubeObjects.kind(object).matches(STORE_KIND)
-                            || specValues(object, VOLUME).anyMatch(volume -> volume.isMapping() || volume.isList()));
+                            || KubeObjects.specValues(object, VOLUME)
+                                    .anyMatch(volume -> volume.isMapping() || volume.isList()));
         }
         return KubeObjects.kind(object).matches("Deployment|StatefulSet")
                 && !object.is("0", "spec", "replicas")
                 && (DataStore.in(object).isPresent()
-                        || specValues(object, "volumeClaimTemplates|persistentVolumeClaim")
+                        || PodTemplates.spec(object)
+                                .flatMap(pod -> PodClaims.writtenHostPaths(pod).findAny())
+                                .isPresent()
+                        || KubeObjects.specValues(object, "volumeClaimTemplates|persistentVolumeClaim")
                                 .anyMatch(claim -> !claim.scalarText().isEmpty()));
-    }
-
-    private static Stream<Yaml> specValues(Yaml object, String keys) {
-        return object.at("spec").stream().flatMap(spec -> values(spec, keys));
-    }
-
-    private static Stream<Yaml> values(Yaml node, String keys) {
-        if (!node.isMapping()) {
-            return node.listAt().stream().flatMap(item -> values(item, keys));
-        }
-        return node.map().entrySet().stream()
-                .flatMap(field -> Stream.concat(
-                        Stream.of(field.getValue())
-                                .filter(value -> field.getKey().matches(keys)),
-                        values(field.getValue(), keys)));
     }
 }

@@ -23,17 +23,11 @@ final class OperatorImages {
     }
 
     private static Stream<String> fields(Yaml object) {
-        return KubeObjects.isCustom(object) ? fieldsBelow(object).filter(ImageReference::isValid) : Stream.empty();
-    }
-
-    private static Stream<String> fieldsBelow(Yaml value) {
-        return Stream.concat(
-                Stream.of("image", "imageName").flatMap(key -> value.textAt(key).stream()),
-                children(value).flatMap(OperatorImages::fieldsBelow));
-    }
-
-    private static Stream<Yaml> children(Yaml value) {
-        return (value.isMapping() ? value.map().values() : value.listAt()).stream();
+        return KubeObjects.isCustom(object)
+                ? object.descendants()
+                        .flatMap(value -> Stream.of("image", "imageName").flatMap(key -> value.textAt(key).stream()))
+                        .filter(ImageReference::isValid)
+                : Stream.empty();
     }
 
     /** Everything in an object that could be an image. Most of it is not, such as a host with a port. */
@@ -58,7 +52,7 @@ final class OperatorImages {
         var registry = value.textAt("registry").map(host -> host + "/").orElse("");
         return Stream.concat(
                 name.flatMap(one -> tag.map(other -> registry + one + ":" + other)).stream(),
-                children(value).flatMap(OperatorImages::split));
+                value.children().stream().flatMap(OperatorImages::split));
     }
 
     /**

@@ -39,9 +39,7 @@ public final class PostRenderer {
         }
         var text = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
         var omitted = Objects.toString(System.getenv(OMITTED), "").lines().toList();
-        var objects = KubeObjects.flatten(Yaml.parseAll("the rendered chart", text)).stream()
-                .filter(object -> !TestChanges.isAmong(object, omitted))
-                .toList();
+        var objects = TestChanges.without(omitted, KubeObjects.flatten(Yaml.parseAll("the rendered chart", text)));
         var patches = System.getenv(PATCHES);
         if (patches != null) {
             objects = JsonText.read(patches, ManifestPatches.class).appliedTo(objects, System.getenv(NAMESPACE));

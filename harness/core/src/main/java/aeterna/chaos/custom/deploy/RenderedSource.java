@@ -96,9 +96,7 @@ public record RenderedSource(
 
     /** The same source without the objects that the stack file omits. */
     RenderedSource changed(TestChanges by) {
-        var kept = objects.stream()
-                .filter(object -> !TestChanges.isAmong(object, by.omitted()))
-                .toList();
+        var kept = TestChanges.without(by.omitted(), objects);
         return new RenderedSource(step, programs, release, namespace, kept, ordered, patches, by);
     }
 

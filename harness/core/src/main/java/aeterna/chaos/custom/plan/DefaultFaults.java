@@ -8,9 +8,8 @@ import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.fault.spec.TargetPick;
 import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
-import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.manifest.PodTemplates;
-import aeterna.chaos.manifest.Selector;
+import aeterna.chaos.manifest.ManifestModel;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.AimedFault;
@@ -48,21 +47,22 @@ final class DefaultFaults {
         this.workloads = workloads;
         this.existingCluster = existingCluster;
         groups = file.leaders().stream().map(LeaderSpec::name).toList();
-        frontend = Stream.concat(behindClients(file, manifests.in(file.namespace())), workloads.deployments().stream())
+        frontend = Stream.concat(
+                        behindClients(
+                                file,
+                                new ManifestModel(manifests.in(file.namespace()).objects())),
+                        workloads.deployments().stream())
                 .filter(name -> workloads.deployments().contains(name)
                         && !workloads.stateful().contains(name))
                 .findFirst();
     }
 
-    /** The Deployments that the clients' Services select, in the order of the clients. */
-    private static Stream<String> behindClients(StackFile file, CustomManifests manifests) {
+    /** The workloads that the clients' Services select, in the order of the clients. */
+    private static Stream<String> behindClients(StackFile file, ManifestModel manifests) {
         return file.clients().stream()
-                .flatMap(client -> manifests.ofKind("Service").stream()
-                        .filter(service -> KubeObjects.name(service).equals(client.service())))
-                .map(service -> Selector.ofLabels(service.textsAt("spec", "selector")))
-                .flatMap(selector -> manifests.ofKind("Deployment").stream()
-                        .filter(workload -> selector.matches(PodTemplates.labels(workload))))
-                .map(KubeObjects::name);
+                .flatMap(client -> manifests.named("Service", client.service(), "").stream())
+                .flatMap(service -> manifests.behind(service).stream())
+                .map(PodController::name);
     }
 
     /** @param killsProcesses whether the testbed can kill a leader's processes; otherwise its pod is deleted */

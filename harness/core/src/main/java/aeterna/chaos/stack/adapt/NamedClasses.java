@@ -1,6 +1,7 @@
 package aeterna.chaos.stack.adapt;
 
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.NavigableSet;
@@ -36,8 +37,8 @@ record NamedClasses(List<Yaml> objects) {
     /** Whether a claim asks for a volume that several nodes mount. */
     boolean sharesVolumes() {
         return objects.stream()
-                .flatMap(Fields::spec)
-                .flatMap(Fields::within)
+                .flatMap(PodTemplates::creatingSpec)
+                .flatMap(Yaml::descendants)
                 .anyMatch(field -> field.is("ReadWriteMany"));
     }
 
@@ -69,8 +70,8 @@ record NamedClasses(List<Yaml> objects) {
 
     private NavigableSet<String> undefined(String kind, Function<Yaml, Stream<String>> named) {
         var names = objects.stream()
-                .flatMap(Fields::spec)
-                .flatMap(Fields::within)
+                .flatMap(PodTemplates::creatingSpec)
+                .flatMap(Yaml::descendants)
                 .flatMap(named)
                 .filter(NAME.asMatchPredicate())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -1,5 +1,6 @@
 package aeterna.chaos.stack.adapt;
 
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 record NodeSelection(Yaml object, List<List<NodeRequirement>> terms) {
     static List<NodeSelection> in(List<Yaml> objects) {
         return objects.stream()
-                .flatMap(object -> Fields.spec(object).flatMap(spec -> below(object, spec)))
+                .flatMap(object -> PodTemplates.creatingSpec(object).flatMap(spec -> below(object, spec)))
                 .toList();
     }
 
@@ -39,7 +40,7 @@ record NodeSelection(Yaml object, List<List<NodeRequirement>> terms) {
                 ? field.map().entrySet().stream()
                         .filter(entry -> !entry.getKey().equals("affinity"))
                         .map(Map.Entry::getValue)
-                : Fields.children(field).stream();
+                : field.children().stream();
         return Stream.concat(
                 here.isEmpty() ? Stream.empty() : Stream.of(new NodeSelection(object, here)),
                 deeper.flatMap(child -> below(object, child)));

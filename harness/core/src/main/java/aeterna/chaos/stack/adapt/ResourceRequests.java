@@ -1,9 +1,10 @@
 package aeterna.chaos.stack.adapt;
 
-import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestModel;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.Quantity;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,13 +24,16 @@ record ResourceRequests(List<Yaml> objects) {
     }
 
     double total(String resource) {
-        var scaledTo = new HashMap<String, Integer>();
-        objects.forEach(object -> object.textAt("spec", "scaleTargetRef", "name")
-                .ifPresent(name -> scaledTo.merge(
-                        name, object.numberAt("spec", "maxReplicas").orElse(1), Math::max)));
+        var model = new ManifestModel(objects);
         return objects.stream()
-                .flatMap(object -> Fields.spec(object)
-                        .map(spec -> below(spec, resource, scaledTo.getOrDefault(KubeObjects.name(object), 1))))
+                .flatMap(object -> PodTemplates.creatingSpec(object)
+                        .map(spec -> below(
+                                spec,
+                                resource,
+                                model.workload(object)
+                                        .filter(PodController::isLongRunning)
+                                        .map(PodController::mostReplicas)
+                                        .orElse(1))))
                 .reduce(0.0, Double::sum);
     }
 
@@ -40,7 +44,7 @@ record ResourceRequests(List<Yaml> objects) {
                 .flatMap(key -> field.textAt(key, resource).stream())
                 .findFirst();
         return here.map(text -> count * amount(text))
-                .orElseGet(() -> Fields.children(field).stream()
+                .orElseGet(() -> field.children().stream()
                         .mapToDouble(child -> below(child, resource, count))
                         .sum());
     }

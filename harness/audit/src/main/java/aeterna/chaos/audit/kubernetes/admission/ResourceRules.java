@@ -2,13 +2,13 @@ package aeterna.chaos.audit.kubernetes.admission;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Optional;

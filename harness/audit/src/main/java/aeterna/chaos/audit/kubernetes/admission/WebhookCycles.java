@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.kubernetes.admission;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

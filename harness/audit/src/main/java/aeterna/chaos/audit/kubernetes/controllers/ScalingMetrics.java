@@ -1,6 +1,6 @@
 package aeterna.chaos.audit.kubernetes.controllers;
 
-import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -2,11 +2,11 @@ package aeterna.chaos.audit.kubernetes.controllers;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.lifecycle.LivenessRules;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
-import aeterna.chaos.audit.kubernetes.pods.StorePods;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.StorePods;
 import java.util.Optional;
 
 /** Decides whether a second replica can be advised, and suggested as a patch. */

@@ -2,12 +2,12 @@ package aeterna.chaos.audit.kubernetes.disruption;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
 

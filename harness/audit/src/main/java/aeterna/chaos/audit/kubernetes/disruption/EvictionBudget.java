@@ -2,10 +2,10 @@ package aeterna.chaos.audit.kubernetes.disruption;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.PodCount;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.yaml.Yaml;

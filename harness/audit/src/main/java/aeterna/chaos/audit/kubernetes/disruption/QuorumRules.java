@@ -2,12 +2,12 @@ package aeterna.chaos.audit.kubernetes.disruption;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Topology;
 
 /** The rules for workloads that need a majority of their pods. */

@@ -3,9 +3,9 @@ package aeterna.chaos.audit.kubernetes.disruption;
 import aeterna.chaos.audit.Command;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.manifest.PodController;
 import java.util.regex.Pattern;
 
 /** The rules for the drains and pod deletions in Markdown runbooks. */

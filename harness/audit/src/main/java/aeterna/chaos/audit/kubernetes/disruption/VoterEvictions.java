@@ -2,9 +2,9 @@ package aeterna.chaos.audit.kubernetes.disruption;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashMap;
 import java.util.HashSet;

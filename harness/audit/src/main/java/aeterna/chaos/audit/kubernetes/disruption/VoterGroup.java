@@ -1,8 +1,8 @@
 package aeterna.chaos.audit.kubernetes.disruption;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
 import java.util.ArrayList;

@@ -2,14 +2,14 @@ package aeterna.chaos.audit.kubernetes.lifecycle;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerConfig;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.regex.Pattern;
 

@@ -2,13 +2,14 @@ package aeterna.chaos.audit.kubernetes.network;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PolicyPorts;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Set;
@@ -147,7 +148,7 @@ public final class NetworkPolicyRules {
 
     /** The number and the name by which a policy can refer to the target of a Service port. */
     private static Set<String> portAliases(Yaml port, PodController pods) {
-        return PodTemplates.portAliases(
+        return Backends.portAliases(
                 Backends.target(port), PodTemplates.allContainers(pods.pod()).toList());
     }
 

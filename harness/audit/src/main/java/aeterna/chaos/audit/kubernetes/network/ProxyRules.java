@@ -2,12 +2,12 @@ package aeterna.chaos.audit.kubernetes.network;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;

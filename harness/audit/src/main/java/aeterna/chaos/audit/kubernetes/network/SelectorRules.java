@@ -2,13 +2,13 @@ package aeterna.chaos.audit.kubernetes.network;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
@@ -83,10 +83,7 @@ public final class SelectorRules {
 
     private static boolean mayMatch(Selector selector, Yaml object, Manifests manifests) {
         return manifests.selectedAnywhere(selector).findAny().isPresent()
-                || selector.withoutRoles()
-                        .filter(rest -> manifests.selected(object, rest).stream()
-                                .anyMatch(workload -> selector.selectsByRole(workload.labels())))
-                        .isPresent();
+                || !manifests.selectedWithRoles(object, selector).isEmpty();
     }
 
     private static Optional<String> doubt(Yaml object, Manifests manifests) {

@@ -2,20 +2,20 @@ package aeterna.chaos.audit.kubernetes.network;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.RouteRule;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The rules for the routing of Services and Ingresses. */
 public final class ServiceRules {
@@ -164,40 +164,22 @@ public final class ServiceRules {
     private static void missingIngressBackend(Yaml ingress, Manifests manifests, Findings findings) {
         // Without any Service in the namespace, the Services are in other files.
         if (manifests.hasKind("Service", KubeObjects.namespace(ingress))) {
-            for (var backend : backends(ingress).toList()) {
-                var name = backend.textAt("name").orElse("");
+            for (var rule : RouteRule.of(ingress)) {
+                var name = rule.service();
                 var service = manifests.named("Service", name, KubeObjects.namespace(ingress));
-                if (service.isEmpty() || !hasPort(backend, service.get())) {
+                if (!rule.port().equals(BY_ANNOTATION) && (service.isEmpty() || !hasPort(rule, service.get()))) {
                     findings.unless(manifests.unknownController(ingress).filter(doubt -> service.isEmpty()))
                             .at(
-                                    backend,
+                                    rule.backend(),
                                     KubeObjects.id(ingress),
-                                    "there is no Service " + name + " with port " + port(backend));
+                                    "there is no Service " + name + " with port " + rule.port());
                 }
             }
         }
     }
 
-    private static Stream<Yaml> backends(Yaml ingress) {
-        return Stream.concat(
-                        ingress.at("spec", "defaultBackend").stream(),
-                        ingress.listAt("spec", "rules").stream()
-                                .flatMap(rule -> rule.listAt("http", "paths").stream())
-                                .flatMap(path -> path.at("backend").stream()))
-                .flatMap(backend -> backend.at("service").stream())
-                .filter(backend -> !port(backend).equals(BY_ANNOTATION));
-    }
-
-    private static String port(Yaml backend) {
-        return backend.textAt("port", "number")
-                .or(() -> backend.textAt("port", "name"))
-                .orElse("");
-    }
-
-    private static boolean hasPort(Yaml backend, Yaml service) {
+    private static boolean hasPort(RouteRule rule, Yaml service) {
         return service.is("ExternalName", "spec", "type")
-                || service.listAt("spec", "ports").stream()
-                        .flatMap(port -> Stream.of("port", "name").flatMap(key -> port.textAt(key).stream()))
-                        .anyMatch(port(backend)::equals);
+                || service.listAt("spec", "ports").stream().anyMatch(rule::leadsTo);
     }
 }

@@ -1,8 +1,8 @@
 package aeterna.chaos.audit.kubernetes.pods;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package aeterna.chaos.audit.kubernetes.pods;
 
-import aeterna.chaos.audit.PodController;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;

@@ -1,7 +1,8 @@
 package aeterna.chaos.audit.kubernetes.pods;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.PodController;
 
 /** How a Deployment replaces its pods. */
 public final class UpdateStrategy {

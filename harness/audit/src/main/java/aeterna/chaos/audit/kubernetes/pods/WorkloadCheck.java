@@ -2,9 +2,9 @@ package aeterna.chaos.audit.kubernetes.pods;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule.ManifestCheck;
 import aeterna.chaos.audit.Rule.SubjectCheck;
+import aeterna.chaos.manifest.PodController;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -37,6 +37,8 @@ public final class WorkloadCheck {
                         any -> new CheckedWorkloads(manifests.podControllers().stream()
                                 .filter(pods -> pods.isLongRunning()
                                         && manifests.isDeclared(pods.object())
+                                        // A borrowed pod template is checked with its Deployment.
+                                        && !pods.object().has("spec", "workloadRef")
                                         && !Placement.isBesideTheStack(pods))
                                 .toList()))
                 .workloads()

@@ -2,12 +2,12 @@ package aeterna.chaos.audit.kubernetes.scheduling;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;

@@ -2,12 +2,13 @@ package aeterna.chaos.audit.kubernetes.scheduling;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import java.util.stream.Stream;
 
@@ -73,11 +74,8 @@ public final class TolerationRules {
         }
     }
 
-    /** The tolerations that keep pods on a failed node. One without a key tolerates every taint. */
+    /** The tolerations that keep pods on a failed node. */
     public static Stream<Yaml> ofFailedNodes(PodController pods) {
-        return pods.pod().listAt("tolerations").stream()
-                .filter(toleration ->
-                        toleration.textAt("effect").orElse("NoExecute").equals("NoExecute")
-                                && toleration.textAt("key").orElse(UNREACHABLE).equals(UNREACHABLE));
+        return PodTemplates.tolerating(UNREACHABLE, pods.pod().listAt("tolerations"));
     }
 }

@@ -2,21 +2,20 @@ package aeterna.chaos.audit.kubernetes.scheduling;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.Remedies;
-import aeterna.chaos.audit.kubernetes.pods.StorePods;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.StorePods;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -207,21 +206,8 @@ public final class VolumeRules {
             "https://kubernetes.io/docs/concepts/storage/volumes/#hostpath",
             WorkloadCheck.of(VolumeRules::writableHostPath));
 
-    /** Paths that give access to the node and store no application data. */
-    private static final Pattern SYSTEM_PATH = Pattern.compile(
-            "/|/(dev|etc|lib/modules|proc|run|sys|usr|var/lib/(docker|kubelet|containerd)|var/log|var/run)(/.*)?");
-
     private static void writableHostPath(PodController pods, Manifests manifests, Findings findings) {
-        var written = pods.containers().stream()
-                .flatMap(container -> container.listAt("volumeMounts").stream())
-                .filter(mount -> !mount.isTrue("readOnly"))
-                .flatMap(mount -> mount.textAt("name").stream())
-                .collect(Collectors.toSet());
-        pods.pod().listAt("volumes").stream()
-                .filter(volume ->
-                        volume.textAt("name").filter(written::contains).isPresent())
-                .flatMap(volume -> volume.scalarAt("hostPath", "path").stream())
-                .filter(path -> !SYSTEM_PATH.matcher(path.text()).matches())
+        PodClaims.writtenHostPaths(pods.pod())
                 .forEach(path ->
                         findings.at(path, pods.id(), "the pods write to " + path.text() + " on their current node"));
     }

@@ -89,7 +89,7 @@ public final class BackupRules {
             Rule.forEach(PostgresCluster::of, BackupRules::archiveWithoutBackup));
 
     private static void archiveWithoutBackup(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var backups = cluster.users(manifests, "ScheduledBackup");
+        var backups = manifests.usersOf(cluster.object(), OperatorKind.CNPG_SCHEDULED_BACKUP);
         archive(cluster)
                 .filter(archive -> backups.findAny().isEmpty())
                 .ifPresent(archive -> findings.at(

@@ -5,7 +5,7 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
-import aeterna.chaos.audit.stores.settings.TimeSetting;
+import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.yaml.Yaml;
 
 /** The rules for the timers and probes of a CloudNativePG failover. */
@@ -30,8 +30,8 @@ public final class FailoverRules {
     private static void shortWalReceiverTimeout(PostgresCluster cluster, Manifests manifests, Findings findings) {
         // The operator's default.
         var timeout = cluster.parameter("wal_receiver_timeout").orElse("5s");
-        var seconds = TimeSetting.seconds(timeout, 0.001);
-        if (cluster.confirming() > 0 && seconds.isPresent() && seconds.getAsDouble() < MIN_RECEIVER_TIMEOUT) {
+        var seconds = TimerText.seconds(timeout, 0.001);
+        if (cluster.confirming() > 0 && seconds.isPresent() && seconds.get() < MIN_RECEIVER_TIMEOUT) {
             findings.at(
                     cluster.place("postgresql", "parameters", "wal_receiver_timeout"),
                     cluster.id(),

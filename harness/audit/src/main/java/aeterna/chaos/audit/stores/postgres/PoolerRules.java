@@ -2,14 +2,14 @@ package aeterna.chaos.audit.stores.postgres;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.NamespaceIndex;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.OpalServers;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.NamespaceIndex;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import java.util.regex.Pattern;
@@ -42,7 +42,10 @@ public final class PoolerRules {
                         .results()
                         .forEach(host -> clients.add(host.group(1), pods.object(), pods)));
         for (var cluster : clusters) {
-            if (cluster.users(manifests, "Pooler").findAny().isEmpty()) {
+            if (manifests
+                    .usersOf(cluster.object(), OperatorKind.CNPG_POOLER)
+                    .findAny()
+                    .isEmpty()) {
                 clients.get(cluster.name(), cluster.object())
                         .findFirst()
                         .ifPresent(pods -> findings.at(
@@ -64,7 +67,7 @@ public final class PoolerRules {
             Rule.forKind(OperatorKind.CNPG_POOLER, PoolerRules::singlePooler));
 
     private static void singlePooler(Yaml pooler, Manifests manifests, Findings findings) {
-        if (pooler.numberAt("spec", "instances").orElse(1) < 2) {
+        if (manifests.replicas(pooler) < 2) {
             findings.at(
                     pooler.atOrSelf("spec", "instances"),
                     KubeObjects.id(pooler),
@@ -87,7 +90,7 @@ public final class PoolerRules {
 
     private static void shutdownWaitsForPooler(PostgresCluster cluster, Manifests manifests, Findings findings) {
         var waits = cluster.seconds(180, "smartShutdownTimeout");
-        var poolers = cluster.users(manifests, "Pooler");
+        var poolers = manifests.usersOf(cluster.object(), OperatorKind.CNPG_POOLER);
         if (waits > MAX_SMART_SHUTDOWN && poolers.findAny().isPresent()) {
             findings.at(
                     cluster.place("smartShutdownTimeout"),

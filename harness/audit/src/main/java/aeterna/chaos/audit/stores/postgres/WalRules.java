@@ -2,16 +2,15 @@ package aeterna.chaos.audit.stores.postgres;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.ByteSize;
 import aeterna.chaos.audit.kubernetes.pods.ContainerConfig;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.manifest.DataStore;
-import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -83,10 +82,7 @@ public final class WalRules {
         var sizes = Stream.concat(
                         pods.object().listAt("spec", "volumeClaimTemplates").stream()
                                 .map(Optional::of),
-                        pods.pod().listAt("volumes").stream()
-                                .flatMap(volume -> volume.textAt("persistentVolumeClaim", "claimName").stream())
-                                .map(name -> manifests.named(
-                                        "PersistentVolumeClaim", name, KubeObjects.namespace(pods.object()))))
+                        PodClaims.shared(manifests, pods))
                 .map(claim -> claim.flatMap(known -> known.textAt("spec", "resources", "requests", "storage"))
                         .flatMap(ByteSize::ofQuantity))
                 .toList();

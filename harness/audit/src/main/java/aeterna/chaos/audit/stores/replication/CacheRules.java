@@ -2,14 +2,15 @@ package aeterna.chaos.audit.stores.replication;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.NamespaceIndex;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
-import aeterna.chaos.floor.QuorumSystem;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.NamespaceIndex;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.QuorumSystem;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ public final class CacheRules {
                 .mapToInt(taint -> tolerationSeconds(cache, taint))
                 .max()
                 .orElse(0);
-        if (cache.numberAt("spec", "replicas").orElse(1) > 1 && stays > PostgresCluster.PROMISED) {
+        if (manifests.replicas(cache) > 1 && stays > PostgresCluster.PROMISED) {
             findings.at(
                     cache.atOrSelf("spec", "tolerations"),
                     KubeObjects.id(cache),
@@ -67,9 +68,7 @@ public final class CacheRules {
 
     /** How long a pod tolerates the taint of a failed node. */
     private static int tolerationSeconds(Yaml cache, String taint) {
-        return cache.listAt("spec", "tolerations").stream()
-                .filter(toleration -> toleration.textAt("key").orElse(taint).equals(taint)
-                        && toleration.textAt("effect").orElse("NoExecute").equals("NoExecute"))
+        return PodTemplates.tolerating(taint, cache.listAt("spec", "tolerations"))
                 .mapToInt(toleration -> toleration.numberAt("tolerationSeconds").orElse(FOR_EVER))
                 .max()
                 .orElse(DEFAULT_TOLERATION);
@@ -86,7 +85,7 @@ public final class CacheRules {
             Rule.forKind(OperatorKind.DRAGONFLY, CacheRules::singleCache));
 
     private static void singleCache(Yaml cache, Manifests manifests, Findings findings) {
-        if (cache.numberAt("spec", "replicas").orElse(1) < 2) {
+        if (manifests.replicas(cache) < 2) {
             findings.at(
                     cache.atOrSelf("spec", "replicas"),
                     KubeObjects.id(cache),

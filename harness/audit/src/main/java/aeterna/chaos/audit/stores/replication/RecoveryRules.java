@@ -2,7 +2,6 @@ package aeterna.chaos.audit.stores.replication;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
@@ -10,6 +9,7 @@ import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
@@ -42,15 +42,14 @@ public final class RecoveryRules {
             List.of(FailureMode.ANNOUNCED, FailureMode.ABRUPT, FailureMode.HUNG);
 
     private static void promiseBelowFloor(Manifests manifests, Findings findings) {
-        PostgresCluster.of(manifests)
-                .forEach(cluster -> checkFloor(
-                        cluster.object(), cluster.users(manifests, "Pooler").toList(), findings));
-        manifests.ofKind(OperatorKind.DRAGONFLY).forEach(cache -> checkFloor(cache, List.of(), findings));
+        Stream.of(OperatorKind.CNPG_CLUSTER, OperatorKind.DRAGONFLY)
+                .flatMap(kind -> manifests.ofKind(kind).stream())
+                .forEach(store -> checkFloor(store, manifests, findings));
     }
 
     /** Reports the failure with the longest recovery. */
-    private static void checkFloor(Yaml object, List<Yaml> poolers, Findings findings) {
-        new Configuration(poolers, new NodeTimers("Kubernetes defaults", Map.of(), Map.of(), Map.of()))
+    private static void checkFloor(Yaml object, Manifests manifests, Findings findings) {
+        new Configuration(manifests, new NodeTimers("Kubernetes defaults", Map.of(), Map.of(), Map.of()))
                 .formula(object)
                 .ifPresent(formula -> OF_PODS.stream()
                         .max(Comparator.comparing(

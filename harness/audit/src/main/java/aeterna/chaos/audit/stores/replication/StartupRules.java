@@ -2,15 +2,15 @@ package aeterna.chaos.audit.stores.replication;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.audit.stores.settings.QdrantPeers;
-import aeterna.chaos.floor.QuorumSystem;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.Containers;
-import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.QuorumSystem;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +88,7 @@ public final class StartupRules {
                 .flatMap(probe -> Stream.concat(
                         probe.at("exec").or(() -> probe.at("httpGet", "path")).map(Yaml::scalarText).stream(),
                         probe.textAt("tcpSocket", "port").stream()
-                                .flatMap(port -> PodTemplates.portAliases(port, List.of(container)).stream())));
+                                .flatMap(port -> Backends.portAliases(port, List.of(container)).stream())));
     }
 
     private static void report(PodController pods, String needed, Findings findings) {

@@ -2,15 +2,16 @@ package aeterna.chaos.audit.stores.replication;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerConfig;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
+import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodClaims;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -83,8 +84,7 @@ public final class UnreplicatedStoreRules {
 
     private static void unreplicatedDatabases(PodController pods, Manifests manifests, Findings findings) {
         // Pods with one claim have the same files, which is another problem.
-        if (pods.replicas() < 2
-                || pods.pod().listAt("volumes").stream().anyMatch(volume -> volume.has("persistentVolumeClaim"))) {
+        if (pods.replicas() < 2 || PodClaims.names(pods.pod()).findAny().isPresent()) {
             return;
         }
         var store = DataStore.in(pods.object());

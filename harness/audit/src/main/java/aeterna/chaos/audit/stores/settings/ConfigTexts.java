@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.stores.settings;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodConfig;
+import aeterna.chaos.manifest.PodConfig;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;

@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.stores.settings;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public record OpalServers(PodController pods) {
 
     /** The setting of the broadcast channel between the servers. */
     public Optional<Yaml> backbone() {
-        return variable(BACKBONE).map(variable -> variable.atOrSelf("value"));
+        return pods.variable(BACKBONE).map(variable -> variable.atOrSelf("value"));
     }
 
     /** True when a ConfigMap or Secret as a whole is part of the environment. */
@@ -50,15 +50,8 @@ public record OpalServers(PodController pods) {
     /** The number of worker processes, each of which has its own clients. */
     public int processes() {
         return pods.replicas()
-                * variable("UVICORN_NUM_WORKERS")
+                * pods.variable("UVICORN_NUM_WORKERS")
                         .flatMap(variable -> variable.numberAt("value"))
                         .orElse(1);
-    }
-
-    private Optional<Yaml> variable(String name) {
-        return pods.containers().stream()
-                .flatMap(container -> container.listAt("env").stream())
-                .filter(variable -> variable.is(name, "name"))
-                .findFirst();
     }
 }

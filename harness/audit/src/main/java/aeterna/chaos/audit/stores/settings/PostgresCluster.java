@@ -1,10 +1,9 @@
 package aeterna.chaos.audit.stores.settings;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.NamespaceIndex;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -100,26 +99,9 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
                                 .orElse(true));
     }
 
-    /** The Poolers or ScheduledBackups that refer to this cluster. */
-    public Stream<Yaml> users(Manifests manifests, String kind) {
-        return manifests.once(Users.class, Users::of).index().get(kind + "/" + name(), object);
-    }
-
-    private record Users(NamespaceIndex<Yaml> index) {
-        static Users of(Manifests manifests) {
-            var users = Stream.of(OperatorKind.CNPG_POOLER, OperatorKind.CNPG_SCHEDULED_BACKUP)
-                    .flatMap(kind -> manifests.ofKind(kind).stream());
-            return new Users(NamespaceIndex.of(users, user -> KubeObjects.kind(user) + "/" + clusterName(user)));
-        }
-    }
-
     /** The workload that the operator creates for it. */
     public Optional<PodController> pods(Manifests manifests) {
-        return manifests
-                .podControllersNamed(name(), KubeObjects.namespace(object))
-                .filter(pods -> name().equals(pods.labels().get("cnpg.io/cluster"))
-                        && pods.kind().equals("StatefulSet"))
-                .findFirst();
+        return manifests.workload(object);
     }
 
     /** Whether one standby's confirmation can be required without stopping writes when a standby or a zone is lost. */

@@ -1,8 +1,8 @@
 package aeterna.chaos.audit.stores.settings;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.manifest.DataStore;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Locale;
@@ -44,11 +44,8 @@ public record QdrantPeers(PodController pods, List<Yaml> values) {
     /** A setting such as {@code cluster, enabled}, from the environment or from a file that the pods read. */
     public Optional<Yaml> setting(String... path) {
         var name = PREFIX + String.join("__", path).toUpperCase(Locale.ROOT);
-        return pods.containers().stream()
-                .flatMap(container -> container.listAt("env").stream())
-                .filter(variable -> variable.is(name, "name"))
-                .flatMap(variable -> variable.at("value").stream())
-                .findFirst()
+        return pods.variable(name)
+                .flatMap(variable -> variable.at("value"))
                 .or(() -> Stream.concat(
                                 values.stream(),
                                 pods.config().texts().stream()

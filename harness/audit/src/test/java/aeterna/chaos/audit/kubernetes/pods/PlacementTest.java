@@ -3,7 +3,7 @@ package aeterna.chaos.audit.kubernetes.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
+import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
