@@ -1,6 +1,7 @@
 package aeterna.chaos.manifest;
 
 import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,24 @@ public final class ArgoHooks {
     /** Whether a successful synchronization creates the object. */
     public static boolean isSynced(Yaml object) {
         return phase(object).isPresent();
+    }
+
+    /** The object with Argo CD's annotations in place of Helm's. Every synchronization runs both install and upgrade hooks. */
+    public static Yaml fromHelm(Yaml object) {
+        var annotations = object.textsAt("metadata", "annotations");
+        var own = new TreeMap<String, String>();
+        Optional.ofNullable(annotations.get("helm.sh/hook"))
+                .filter(events -> !events.equals("crd-install"))
+                .map(events -> events.replaceAll("p(re|ost)-(install|upgrade)", "P$1Sync"))
+                .ifPresent(phases -> own.put("argocd.argoproj.io/hook", phases));
+        Optional.ofNullable(annotations.get("helm.sh/hook-weight"))
+                .ifPresent(weight -> own.put("argocd.argoproj.io/sync-wave", weight));
+        own.keySet().removeAll(annotations.keySet());
+        return annotations.isEmpty()
+                ? object
+                : Stream.of(YamlText.of(own), "helm.sh/hook: null")
+                        .map(patch -> Yaml.parse("hook", patch).under("metadata", "annotations"))
+                        .reduce(object, Yaml::patched);
     }
 
     /** The objects by phase and wave. Each group must be healthy before the next one is applied. */

@@ -106,9 +106,10 @@ public record HelmTemplate(
     }
 
     private Invocation command(List<String> chart) {
+        var crds = options.contains("--skip-crds") ? "--include-crds=false" : "--include-crds";
         return Invocation.of("helm", "template", release)
                 .and(chart)
-                .and(List.of("--namespace", namespace, "--include-crds", "--kube-version", capabilities.kubeVersion()))
+                .and(List.of("--namespace", namespace, crds, "--kube-version", capabilities.kubeVersion()))
                 .and(options);
     }
 

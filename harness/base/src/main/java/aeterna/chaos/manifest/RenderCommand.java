@@ -25,12 +25,16 @@ public final class RenderCommand {
         var invocation = (programs.find("kustomize").isPresent()
                         ? Invocation.of("kustomize", "build", path)
                         : Invocation.of("kubectl", "kustomize", path))
+                .and(List.of("--enable-helm"))
                 .and(List.of(options));
+        var shown = Shell.line(invocation.command()).replaceAll(" --helm-api-versions=\\S+", "");
         return output(
                 programs,
                 invocation,
                 directory.toString(),
-                error -> "To reproduce the error, run `" + Shell.line(invocation.command()) + "`.");
+                error -> error.matches("(?s).*(helm version|requires helm V3).*")
+                        ? "'helmCharts' needs helm on the PATH. With Helm 4, use Kustomize 5.8.1 or later."
+                        : "To reproduce the error, run `" + shown + "`.");
     }
 
     /** How to render a file that configures Skaffold or helmfile; empty for any other file. */
@@ -76,6 +80,6 @@ public final class RenderCommand {
             lines.subList(ERROR_LINES / 2, lines.size() - ERROR_LINES / 2).clear();
             lines.add(ERROR_LINES / 2, "…");
         }
-        return String.join("\n    ", lines);
+        return String.join("\n    ", lines).replace('\t', ' ');
     }
 }

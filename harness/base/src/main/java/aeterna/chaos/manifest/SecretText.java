@@ -1,6 +1,7 @@
 package aeterna.chaos.manifest;
 
 import aeterna.chaos.yaml.Yaml;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -12,13 +13,16 @@ public final class SecretText {
 
     /** The values by key, in Latin-1 so that binary data is preserved. */
     public static Map<String, String> of(Yaml secret) {
+        return of(secret, StandardCharsets.ISO_8859_1);
+    }
+
+    public static Map<String, String> of(Yaml secret, Charset charset) {
         var texts = new TreeMap<String, String>();
         secret.textsAt("data")
                 .forEach((key, value) ->
-                        texts.put(key, new String(Base64.getMimeDecoder().decode(value), StandardCharsets.ISO_8859_1)));
+                        texts.put(key, new String(Base64.getMimeDecoder().decode(value), charset)));
         secret.textsAt("stringData")
-                .forEach((key, value) -> texts.put(
-                        key, new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
+                .forEach((key, value) -> texts.put(key, new String(value.getBytes(StandardCharsets.UTF_8), charset)));
         return texts;
     }
 }

@@ -226,10 +226,9 @@ class SourceListDraftTest {
                 """);
         programs.installed("kustomize").when("kustomize build", build -> {
             var built = Path.of(build.command().get(2));
-            var wrapper = Yaml.read(built.resolve("kustomization.yaml"));
-            assertThat(wrapper.textAt("namespace")).contains("prod");
-            assertThat(built.resolve(wrapper.textListAt("resources").get(0)).normalize())
-                    .isEqualTo(app);
+            var edited = Yaml.read(built.resolve("kustomization.yaml"));
+            assertThat(edited.textAt("namespace")).contains("prod");
+            assertThat(edited.listAt("configMapGenerator")).hasSize(1);
             return new Output(0, WEB, "");
         });
 

@@ -164,6 +164,7 @@ record DeploySection(Path directory) {
                 remote,
                 entry.read("apiVersions", ValueType.listOf(ValueType.text().map(ChartCapabilities::validApi)))
                         .orElse(List.of()),
+                List.of(),
                 place));
     }
 

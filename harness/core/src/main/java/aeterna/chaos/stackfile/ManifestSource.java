@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
  * @param remote the chart, if Helm downloads it
  * @param apiVersions APIs that a chart must see although no earlier source defines them
+ * @param options further options of Helm, which a GitOps controller would set
  * @param place the position of the path in the stack file
  */
 public record ManifestSource(
@@ -34,6 +35,7 @@ public record ManifestSource(
         List<String> set,
         Optional<RemoteChart> remote,
         List<String> apiVersions,
+        List<String> options,
         Yaml place) {
     /**
      * The objects, read or rendered, with each {@code List} replaced by its items.
@@ -45,8 +47,7 @@ public record ManifestSource(
                 ? ManifestFiles.in(path).objects()
                 : KubeObjects.flatten(place.parseGenerated(rendered(programs, name, namespace, earlier, List.of())))
                         .stream()
-                        .filter(object ->
-                                !object.isEmpty() && (kind != SourceFormat.HELM || HelmHooks.isInstalled(object)))
+                        .filter(object -> !object.isEmpty() && HelmHooks.isInstalled(object))
                         .toList();
         if (objects.isEmpty()) {
             throw place.problem(
@@ -89,7 +90,8 @@ public record ManifestSource(
 
     /** Helm's arguments for the chart and its values. */
     public List<String> arguments() {
-        return Stream.concat(location().stream(), HelmTemplate.values(values, set).stream())
+        return Stream.of(location(), HelmTemplate.values(values, set), options)
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -99,9 +101,8 @@ public record ManifestSource(
                 return RenderCommand.kustomize(programs, path);
             }
             var capabilities = ChartCapabilities.ofTestbed().after(earlier).with(apiVersions);
-            var options = Stream.concat(HelmTemplate.values(values, set).stream(), more.stream())
-                    .toList();
-            var helm = new HelmTemplate(programs, name, namespace, options, capabilities);
+            var all = Stream.of(HelmTemplate.values(values, set), options, more).flatMap(List::stream);
+            var helm = new HelmTemplate(programs, name, namespace, all.toList(), capabilities);
             return remote.map(helm::render).orElseGet(() -> helm.render(path));
         } catch (Problem failed) {
             throw place.problem(failed.getMessage(), failed.remedy());

@@ -75,9 +75,14 @@ public final class InputFiles {
         return visited.values().stream().anyMatch(path::startsWith);
     }
 
-    /** The repository of the file with that {@link #name}. Each is searched only once. */
-    Checkout checkout(String name) {
-        var checkout = Checkout.around(directory.resolve(name), directory);
+    /** The file with that {@link #name}. */
+    Path named(String name) {
+        return directory.resolve(name);
+    }
+
+    /** The repository of a file. Each is searched only once. */
+    Checkout checkout(Path file) {
+        var checkout = Checkout.around(file, directory);
         return checkouts.computeIfAbsent(checkout.root(), root -> checkout);
     }
 

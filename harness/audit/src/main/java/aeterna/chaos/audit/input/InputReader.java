@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the whole input. It continues after an error, so that one run reports all of them. */
@@ -142,13 +141,10 @@ public final class InputReader {
                 .filter(object -> GitOps.deploys(object) && !pages.contains(object.file()))
                 .toList()) {
             var inputs = GitOps.TestInputs.guessed();
-            var gitOps = new GitOps(
-                    files.checkout(rendered.getOrDefault(owner.file(), owner.file())),
-                    renderer.programs(),
-                    inputs,
-                    path -> !files.covers(path));
+            var file = files.named(rendered.getOrDefault(owner.file(), owner.file()));
+            var gitOps = new GitOps(files.checkout(file), renderer.programs(), inputs, path -> !files.covers(path));
             try {
-                for (var part : gitOps.parts(owner, written)) {
+                for (var part : gitOps.parts(owner, file, written)) {
                     var namespace = part.namespace().orElse(renderer.namespace());
                     part
                             .chart()
@@ -200,7 +196,7 @@ public final class InputReader {
                     .flatMap(line -> directory.map(path -> path.resolve(line.substring(line.indexOf('/') + 1))))
                     .map(template -> Files.isRegularFile(template) ? files.name(template) : whole)
                     .orElse(source);
-            addRendered(source, document, HelmHooks::isInstalled);
+            addRendered(source, document);
         }
         countRendered(output, before);
         chartValues.put(renderer.name(chart), givenValues(files, renderer));
@@ -226,9 +222,7 @@ public final class InputReader {
         var output = new InputText(
                 files.name(overlay.directory()), RenderCommand.kustomize(renderer.programs(), overlay.directory()));
         var before = definitions;
-        new TextPart(output.lines(), 0)
-                .split()
-                .forEach(document -> addRendered(files.name(overlay.file()), document, object -> true));
+        new TextPart(output.lines(), 0).split().forEach(document -> addRendered(files.name(overlay.file()), document));
         countRendered(output, before);
     }
 
@@ -241,13 +235,13 @@ public final class InputReader {
         }
     }
 
-    private void addRendered(String source, TextPart document, Predicate<Yaml> isInstalled) {
+    private void addRendered(String source, TextPart document) {
         var name = source + " (rendered)";
         rendered.put(name, source);
         for (var root : parse(name, document)) {
             if (!isObject(root)) {
                 skipped.add(root.place() + ": not a Kubernetes object");
-            } else if (isInstalled.test(root)) {
+            } else if (HelmHooks.isInstalled(root)) {
                 allowances.addAll(AllowComment.in(name, document));
                 addObject(root);
             } else {

@@ -2,6 +2,7 @@ package aeterna.chaos.manifest.gitops;
 
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
+import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.FileText;
 import aeterna.chaos.yaml.ValidationErrors;
@@ -9,11 +10,16 @@ import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The working tree of a GitOps repository. It stands for every git source, whatever that source's revision. */
@@ -21,6 +27,7 @@ public final class Checkout {
     private final Path root;
     private final Path start;
     private Map<Path, String> texts;
+    private Map<Yaml, Set<Path>> built;
 
     /** @param start the file or directory that the user named */
     public Checkout(Path root, Path start) {
@@ -49,18 +56,69 @@ public final class Checkout {
     }
 
     /** A path that an object gives relative to its source, which is the root or a directory between the root and the start. */
-    Path resolve(Yaml owner, String path) {
+    Optional<Path> find(String path) {
         var relative = path.replaceFirst("^/+", "");
         var between =
                 Stream.iterate(start.getParent(), above -> above != null && above.startsWith(root), Path::getParent);
         return Stream.concat(Stream.of(root, start.resolveSibling(".")), between)
                 .map(source -> source.resolve(relative).normalize())
                 .filter(Files::exists)
-                .findFirst()
+                .findFirst();
+    }
+
+    Path resolve(Yaml owner, String path) {
+        return find(path)
                 .orElseThrow(() -> place(owner, path)
                         .problem(
                                 KubeObjects.title(owner) + " names " + path + ", which is not in " + root,
                                 "Specify it in a checkout of its own repository, or set 'root' in the stack file."));
+    }
+
+    /** The files and kustomizations that a Kustomization or an Application builds. */
+    Set<Path> builtBy(Yaml owner) {
+        var reached = new HashSet<Path>();
+        for (var source : owner.has("spec", "path") ? List.of(owner.get("spec")) : ArgoSource.allOf(owner)) {
+            source.textAt("path").flatMap(this::find).ifPresent(path -> {
+                reach(path, reached);
+                source.textListAt("components")
+                        .forEach(one -> reach(path.resolve(one).normalize(), reached));
+            });
+        }
+        return reached;
+    }
+
+    private static void reach(Path path, Set<Path> reached) {
+        var kustomization = SourceFormat.kustomizationIn(path);
+        if (kustomization.isEmpty()) {
+            var found = ManifestFiles.in(path);
+            reached.addAll(found.files());
+            found.sources().stream()
+                    .filter(inner -> SourceFormat.of(inner) == SourceFormat.KUSTOMIZE)
+                    .forEach(inner -> reach(inner, reached));
+        } else if (reached.add(path)) {
+            reached.add(kustomization.get());
+            // Kustomize reports a broken file, if the source needs it.
+            new ValidationErrors().attempt(() -> {
+                var own = Yaml.read(kustomization.get());
+                Stream.of("resources", "bases", "components")
+                        .flatMap(key -> own.textListAt(key).stream())
+                        .forEach(entry -> reach(path.resolve(entry).normalize(), reached));
+            });
+        }
+    }
+
+    /** The nearest Flux Kustomization elsewhere that builds this path, or something in it. */
+    Optional<Yaml> parentOf(Path path) {
+        if (built == null) {
+            built = new LinkedHashMap<>();
+            objects("kustomize.toolkit.fluxcd.io/v")
+                    .filter(GitOps::isKustomization)
+                    .forEach(one -> built.put(one, builtBy(one)));
+        }
+        return built.keySet().stream()
+                .filter(one -> !Path.of(one.file()).startsWith(path))
+                .filter(one -> built.get(one).stream().anyMatch(inner -> inner.startsWith(path)))
+                .findFirst();
     }
 
     boolean mentions(String text) {
@@ -115,10 +173,37 @@ public final class Checkout {
 
     /** A new private directory with these files. Helm reads values again for each deployment, so it lasts as long as the process. */
     static Path scratch(Map<String, String> files) {
+        return scratch(List.of(), files);
+    }
+
+    /** A private directory that stands for one of the repository, with other files. Links keep its relative paths valid. */
+    Path mirror(Path directory, Map<String, String> files) {
+        var levels = new ArrayList<>(List.of(directory));
+        while (!levels.get(0).equals(root) && levels.get(0).getParent() != null) {
+            levels.add(0, levels.get(0).getParent());
+        }
+        return scratch(levels, files);
+    }
+
+    private static Path scratch(List<Path> levels, Map<String, String> files) {
         try {
             var directory = Files.createTempDirectory("aeterna-chaos-gitops").toRealPath();
             directory.toFile().deleteOnExit();
+            var top = directory;
+            for (var level : levels) {
+                directory = Files.createDirectories(top.resolve(levels.get(0).relativize(level)));
+                directory.toFile().deleteOnExit();
+                for (var name : Objects.requireNonNullElse(level.toFile().list(), new String[0])) {
+                    if (!levels.contains(level.resolve(name))) {
+                        Files.createSymbolicLink(directory.resolve(name), level.resolve(name))
+                                .toFile()
+                                .deleteOnExit();
+                    }
+                }
+            }
             for (var file : files.entrySet()) {
+                // Writing through a link would change the repository.
+                Files.deleteIfExists(directory.resolve(file.getKey()));
                 Files.writeString(directory.resolve(file.getKey()), file.getValue())
                         .toFile()
                         .deleteOnExit();

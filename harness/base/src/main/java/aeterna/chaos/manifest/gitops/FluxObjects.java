@@ -7,60 +7,113 @@ import aeterna.chaos.manifest.SecretText;
 import aeterna.chaos.manifest.gitops.GitOpsPart.NamedChart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import okio.ByteString;
 
 /**
- * Resolves the references and variables of Flux's objects.
+ * Resolves the references of Flux's objects.
  *
  * @param seen the objects of the source so far
  */
 record FluxObjects(Checkout checkout, List<Yaml> seen, GitOps.TestInputs inputs) {
-    private static final Pattern VARIABLE = Pattern.compile("\\$(\\$?)\\{([A-Za-z_]\\w*)(?::?[=-]([^}]*))?}");
+    private static final int LONGEST_RELEASE = 53;
+    private static final Map<String, String> INSTALL_FLAGS = Map.of(
+            "disableHooks", "--no-hooks",
+            "disableOpenAPIValidation", "--disable-openapi-validation",
+            "disableSchemaValidation", "--skip-schema-validation",
+            "skipCRDs", "--skip-crds");
 
     NamedChart chart(Yaml release) {
-        GitOps.refuse(release, release.get("spec"), "postRenderers");
         var referred = release.at("spec", "chartRef").map(reference -> source(release, reference));
         var spec = referred.map(found -> found.get("spec"))
                 .orElseGet(() -> release.get("spec").get("chart").get("spec"));
         var remote = remote(release, spec);
-        var values = new ArrayList<Path>();
-        if (remote.isPresent()) {
-            GitOps.refuse(release, spec, "valuesFiles");
+        var path = remote.isPresent()
+                ? checkout.root()
+                : checkout.resolve(release, spec.get("chart").text());
+        var values = new ArrayList<>(valuesFiles(release, spec, remote.isPresent(), path));
+        var options = NamedChart.flags(release.atOrSelf("spec", "install"), INSTALL_FLAGS);
+        if (release.is("Skip", "spec", "install", "crds")) {
+            options.add("--skip-crds");
         }
-        spec.textListAt("valuesFiles").forEach(file -> values.add(checkout.resolve(release, file)));
-        var set = new ArrayList<String>();
+        addValues(release, values, options);
+        var prefix = release.textAt("spec", "targetNamespace").map(namespace -> namespace + "-");
+        var name = release.textAt("spec", "releaseName").orElse(prefix.orElse("") + KubeObjects.name(release));
+        if (name.length() > LONGEST_RELEASE) {
+            name = "%.40s-%.12s"
+                    .formatted(name, ByteString.encodeUtf8(name).sha256().hex());
+        }
+        return new NamedChart(path, remote, name, values, options, !release.isTrue("spec", "install", "disableWait"));
+    }
+
+    /** In Flux, these replace the chart's own values. Helm can only add to them, and only from local files. */
+    private List<Path> valuesFiles(Yaml release, Yaml spec, boolean remote, Path chart) {
+        var names = spec.textListAt("valuesFiles");
+        var files = names.stream()
+                .filter(name -> !remote
+                        && (!spec.isTrue("ignoreMissingValuesFiles")
+                                || checkout.find(name).isPresent()))
+                .map(name -> checkout.resolve(release, name))
+                .toList();
+        var own = chart.resolve("values.yaml");
+        var complete = remote ? names.equals(List.of("values.yaml")) : files.contains(own) || Files.notExists(own);
+        if (!names.isEmpty() && !complete) {
+            var what = remote ? "'valuesFiles' in the remote chart" : "'valuesFiles' without the values.yaml";
+            throw ControllerFields.refusal(release, checkout.place(release, names.get(0)), what);
+        }
+        return files;
+    }
+
+    /** Later values replace a {@code targetPath}, except that Flux writes the first one into a mapping that only the inline values have. */
+    private void addValues(Yaml release, List<Path> files, List<String> options) {
+        var inline = release.at("spec", "values").stream().toList();
+        var merged = new ArrayList<Yaml>();
+        var targets = new LinkedHashMap<String, List<String>>();
+        Consumer<Yaml> merge = values -> {
+            targets.keySet().removeIf(target -> values.has(target.split("\\.", -1)));
+            merged.add(values);
+            files.add(Checkout.valuesFile(values.document()));
+        };
         for (var reference : release.listAt("spec", "valuesFrom")) {
-            value(release, reference)
-                    .ifPresent(text -> reference
-                            .textAt("targetPath")
-                            .ifPresentOrElse(
-                                    path -> set.add(path + "=" + text), () -> values.add(Checkout.valuesFile(text))));
+            var text = value(release, reference);
+            var target = reference.textAt("targetPath").orElse("");
+            if (text.isPresent() && target.isEmpty()) {
+                Yaml.parseAll("the values in " + reference.get("name").text(), text.get())
+                        .forEach(merge);
+            } else if (text.isPresent()) {
+                var parent = target.replaceFirst("\\.?[^.]*$", "").split("\\.", -1);
+                Predicate<Yaml> hasParent = values -> values.has(parent);
+                var set = set(target, text.get(), reference.isTrue("literal"));
+                if (inline.stream().anyMatch(hasParent) && merged.stream().noneMatch(hasParent)) {
+                    options.addAll(set);
+                } else {
+                    targets.put(target, set);
+                }
+                merged.addAll(inline);
+            }
         }
-        release.at("spec", "values").ifPresent(inline -> values.add(Checkout.valuesFile(inline.document())));
-        var name = release.textAt("spec", "targetNamespace")
-                        .map(namespace -> namespace + "-")
-                        .orElse("")
-                + KubeObjects.name(release);
-        return new NamedChart(
-                remote.isPresent()
-                        ? checkout.root()
-                        : checkout.resolve(release, spec.get("chart").text()),
-                remote,
-                release.textAt("spec", "releaseName").orElse(name),
-                values,
-                set,
-                !release.isTrue("spec", "install", "disableWait"));
+        inline.forEach(merge);
+        targets.values().forEach(options::addAll);
+    }
+
+    private static List<String> set(String target, String text, boolean literal) {
+        if (literal) {
+            return NamedChart.set(target, text.replaceAll("[\\\\,\\[\\]{}]", "\\\\$0"), true);
+        }
+        var quoted = text.matches("(?s)(['\"]).*\\1");
+        return NamedChart.set(target, quoted ? text.replaceAll("^['\"]+|['\"]+\\z", "") : text, quoted);
     }
 
     /** @param spec that of an OCIRepository, or of a chart */
@@ -92,7 +145,7 @@ record FluxObjects(Checkout checkout, List<Yaml> seen, GitOps.TestInputs inputs)
                         "Add it, or set 'root' in the stack file to the repository's top directory."));
     }
 
-    private Optional<Yaml> find(Yaml owner, Yaml reference) {
+    Optional<Yaml> find(Yaml owner, Yaml reference) {
         var kind = reference.get("kind").text();
         var name = reference.get("name").text();
         var namespace = reference.textAt("namespace").orElse(KubeObjects.namespace(owner));
@@ -125,7 +178,7 @@ record FluxObjects(Checkout checkout, List<Yaml> seen, GitOps.TestInputs inputs)
         return Stream.of(KubeObjects.namespace(owner) + "/" + name, name)
                 .flatMap(key -> Stream.ofNullable(inputs.secrets().get(key)))
                 .findFirst()
-                .or(() -> find(owner, reference).map(SecretText::of))
+                .or(() -> find(owner, reference).map(secret -> SecretText.of(secret, StandardCharsets.UTF_8)))
                 .orElse(Map.of());
     }
 
@@ -150,58 +203,15 @@ record FluxObjects(Checkout checkout, List<Yaml> seen, GitOps.TestInputs inputs)
         return value;
     }
 
-    /** The variables that a Kustomization defines. */
-    Map<String, String> variables(Yaml kustomization) {
-        var variables = new HashMap<String, String>();
-        kustomization
-                .listAt("spec", "postBuild", "substituteFrom")
-                .forEach(reference -> variables.putAll(data(kustomization, reference)));
-        variables.putAll(kustomization.textsAt("spec", "postBuild", "substitute"));
-        return variables;
-    }
-
-    /** A parent's patch may turn substitution on, so it is off only in a repository whose Kustomizations never use it. */
-    Yaml substituted(Yaml object, Map<String, String> defined) {
-        var text = object.document();
-        if (!text.contains("${")
-                || Stream.of("annotations", "labels")
-                        .anyMatch(
-                                key -> object.is("disabled", "metadata", key, "kustomize.toolkit.fluxcd.io/substitute"))
-                || (checkout.mentions("kustomize.toolkit.fluxcd.io/v") && !checkout.mentions("postBuild"))) {
-            return object;
-        }
-        return object.parseGenerated(VARIABLE.matcher(text)
-                        .replaceAll(found -> Matcher.quoteReplacement(
-                                found.group(1).isEmpty()
-                                        ? variable(object, found, defined)
-                                        : found.group().substring(1))))
-                .get(0);
-    }
-
-    private String variable(Yaml object, MatchResult found, Map<String, String> defined) {
-        var name = found.group(2);
-        var value = inputs.variables().getOrDefault(name, defined.getOrDefault(name, found.group(3)));
-        if (value == null && !inputs.guessing()) {
-            throw checkout.place(object, found.group())
-                    .problem(
-                            "the variable " + found.group() + " of " + KubeObjects.title(object) + " has no value",
-                            "Add it to 'variables' in the 'gitops' entry of the stack file.");
-        }
-        return value == null ? inputs.variables().computeIfAbsent(name, this::guess) : value;
-    }
-
-    /** The nearest value in the repository, or else a reserved name or address. */
-    private String guess(String name) {
-        return checkout.objects(name + ":")
-                .flatMap(object -> (object.is("ConfigMap", "kind")
-                                ? object.textAt("data", name)
-                                : object.textAt("spec", "postBuild", "substitute", name))
-                        .stream())
-                .filter(value -> !value.startsWith("ENC[") && !value.contains("${"))
-                .findFirst()
-                .orElse(
-                        name.matches("(?i)(.*_)?(IP|ADDR|ADDRESS)(_.*)?")
-                                ? "192.0.2.1"
-                                : name.matches("(?i).*(DOMAIN|HOST).*") ? "example.test" : "test");
+    /** The variables that a Kustomization defines; empty if it substitutes nothing. */
+    Optional<Map<String, String>> variables(Yaml kustomization) {
+        var postBuild = kustomization.atOrSelf("spec", "postBuild");
+        var references = postBuild.listAt("substituteFrom");
+        Map<String, String> variables = new HashMap<>();
+        references.forEach(reference -> variables.putAll(data(kustomization, reference)));
+        variables.putAll(postBuild.textsAt("substitute"));
+        variables.replaceAll((name, value) -> value.replace("\n", ""));
+        var off = variables.isEmpty() && references.isEmpty() && !postBuild.is("Always", "substituteStrategy");
+        return off ? Optional.empty() : Optional.of(variables);
     }
 }

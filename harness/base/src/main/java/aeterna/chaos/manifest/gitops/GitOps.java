@@ -4,7 +4,6 @@ import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.ChartCapabilities;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
-import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
@@ -15,32 +14,32 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Replaces the HelmReleases, Kustomizations and Applications of one source with what they name. Each instance is used once. */
+/** Replaces the objects of Flux, Argo CD and k3s in one source with what they name. Each instance is used once. */
 public final class GitOps {
     private static final String RELEASE = "HelmRelease.helm.toolkit.fluxcd.io";
     private static final String KUSTOMIZATION = "Kustomization.kustomize.toolkit.fluxcd.io";
     private static final String APPLICATION = "Application.argoproj.io";
     private static final String APPLICATION_SET = "ApplicationSet.argoproj.io";
-    private static final Pattern IMAGE = Pattern.compile("(?:([^=]+)=)?(.+?)(?::([\\w.-]+))?(?:@(.+))?");
+    private static final String K3S_CHART = "HelmChart.helm.cattle.io";
+    private static final Pattern REQUIRED_VARIABLE = Pattern.compile("\\$\\{\\w+}");
 
     private final Checkout checkout;
     private final Programs programs;
     private final Predicate<Path> wanted;
     private final FluxObjects flux;
+    private final Variables variables;
     private final List<Yaml> seen = new ArrayList<>();
     private final Set<String> followed = new HashSet<>();
     private final List<GitOpsPart.NamedChart> charts = new ArrayList<>();
     private final List<GitOpsPart> parts = new ArrayList<>();
+    private Predicate<Yaml> omitted = any -> false;
 
     /**
      * What replaces the values that only production has.
@@ -60,11 +59,23 @@ public final class GitOps {
         this.programs = programs;
         this.wanted = wanted;
         flux = new FluxObjects(checkout, seen, inputs);
+        variables = new Variables(checkout, inputs);
     }
 
-    /** Whether an object tells Flux or Argo CD to deploy something. */
+    /** Leaves those objects as they are, so that the stack file's {@code omit} finds them. */
+    public GitOps omitting(Predicate<Yaml> objects) {
+        omitted = objects;
+        return this;
+    }
+
+    /** Whether an object tells Flux, Argo CD or k3s to deploy something. */
     public static boolean deploys(Yaml object) {
-        return Set.of(RELEASE, KUSTOMIZATION, APPLICATION, APPLICATION_SET).contains(KubeObjects.type(object));
+        return Set.of(RELEASE, KUSTOMIZATION, APPLICATION, APPLICATION_SET, K3S_CHART)
+                .contains(KubeObjects.type(object));
+    }
+
+    static boolean isKustomization(Yaml object) {
+        return KubeObjects.type(object).equals(KUSTOMIZATION);
     }
 
     private static boolean isFlux(Yaml object) {
@@ -79,28 +90,41 @@ public final class GitOps {
                 return own.stream().anyMatch(GitOps::deploys);
             }
         }
-        return (checkout.mentions(".toolkit.fluxcd.io/v") || checkout.mentions("argoproj.io/v"))
-                && read(checkout.start(), place).stream().anyMatch(GitOps::deploys);
+        return Stream.of(".toolkit.fluxcd.io/v", "argoproj.io/v", "helm.cattle.io/v")
+                        .anyMatch(checkout::mentions)
+                && start(place).stream().anyMatch(GitOps::deploys);
+    }
+
+    /** The objects of the start, without those that one of them deploys, as a ks.yaml does with the directory beside it. */
+    private List<Yaml> start(Yaml place) {
+        var deployed = new HashSet<Path>();
+        if (SourceFormat.of(checkout.start()) == SourceFormat.MANIFESTS) {
+            for (var file : ManifestFiles.in(checkout.start()).files()) {
+                var owners = ManifestFiles.in(file).objects().stream().filter(GitOps::deploys);
+                owners.map(checkout::builtBy)
+                        .filter(built -> !built.contains(file))
+                        .forEach(deployed::addAll);
+            }
+        }
+        return kustomize(place).read(checkout.start(), deployed::contains);
+    }
+
+    private KustomizeBuild kustomize(Yaml place) {
+        return new KustomizeBuild(checkout, programs, place, List.of());
     }
 
     /** The parts of the checkout's start, in the order of their deployment. */
     public List<GitOpsPart> parts(Yaml place) {
-        var objects = read(checkout.start(), place);
-        add(
-                place,
-                Optional.empty(),
-                objects.stream().anyMatch(GitOps::isFlux) ? substituted(objects, Map.of()) : objects,
-                false);
-        if (!parts.isEmpty()) {
-            parts.add(parts.remove(parts.size() - 1).asLast());
-        }
+        add(place, Optional.empty(), underParent(start(place), checkout.start(), place), false);
+        endStage();
         return parts;
     }
 
-    /** The parts of one object, which may refer to the others. */
-    public List<GitOpsPart> parts(Yaml owner, List<Yaml> others) {
+    /** The parts of one object from that file, which may refer to the others. */
+    public List<GitOpsPart> parts(Yaml owner, Path file, List<Yaml> others) {
         seen.addAll(others);
-        follow(isFlux(owner) ? flux.substituted(owner, Map.of()) : owner, Optional.empty(), List.of(), false);
+        underParent(List.of(owner), file.toAbsolutePath().normalize(), owner)
+                .forEach(one -> follow(one, Optional.empty(), List.of(), false));
         return parts;
     }
 
@@ -112,25 +136,73 @@ public final class GitOps {
                 .toList();
     }
 
-    private List<Yaml> substituted(List<Yaml> objects, Map<String, String> variables) {
-        return objects.stream()
-                .map(object -> flux.substituted(object, variables))
+    /** Flux's objects as the Kustomization that builds their path leaves them. Its patches often turn on substitution in its children. */
+    private List<Yaml> underParent(List<Yaml> objects, Path path, Yaml place) {
+        if (objects.stream().noneMatch(GitOps::isFlux)) {
+            return objects;
+        }
+        var parent = checkout.parentOf(path);
+        if (parent.isEmpty()) {
+            // The parent is in another repository. A variable without a default must be in the stack file, so it shows
+            // the choice.
+            var needed = objects.stream().map(Yaml::scalarText).anyMatch(REQUIRED_VARIABLE.asPredicate());
+            var on = !checkout.mentions("kustomize.toolkit.fluxcd.io/v") || (needed && checkout.mentions("postBuild"));
+            return on ? variables.substituted(objects, Map.of()) : objects;
+        }
+        var patched = checkout.parentOf(Path.of(parent.get().file()))
+                .flatMap(above ->
+                        builtBy(above, List.of(parent.get()), place).stream().findFirst());
+        return builtBy(patched.orElse(parent.get()), objects, place);
+    }
+
+    private List<Yaml> builtBy(Yaml parent, List<Yaml> objects, Yaml place) {
+        var patches = parent.listAt("spec", "patches").stream()
+                .filter(patch -> objects.stream()
+                        .anyMatch(one -> deploys(one) && patch.is(KubeObjects.kind(one), "target", "kind")))
+                .toList();
+        var same = patches.isEmpty() && !parent.has("spec", "postBuild");
+        return same ? objects : postBuild(parent, kustomize(place).patched(objects, patches));
+    }
+
+    private List<Yaml> postBuild(Yaml owner, List<Yaml> objects) {
+        var common = owner.at("spec", "commonMetadata").map(metadata -> metadata.under("metadata"));
+        return flux.variables(owner).map(defined -> variables.substituted(objects, defined)).orElse(objects).stream()
+                .map(object -> common.map(object::patched).orElse(object))
                 .toList();
     }
 
     private void add(Yaml place, Optional<String> namespace, List<Yaml> objects, boolean awaited) {
         seen.addAll(0, objects);
-        var plain = objects.stream()
-                .filter(object -> !deploys(object) && !isFlux(object) && !object.is("AppProject", "kind"))
-                .toList();
-        var owners = objects.stream().filter(GitOps::deploys).toList();
-        if (!plain.isEmpty()) {
-            parts.add(new GitOpsPart(place, namespace, plain, Optional.empty(), awaited && owners.isEmpty(), false));
+        var owners =
+                objects.stream().filter(omitted.negate().and(GitOps::deploys)).toList();
+        // The installer orders the waves within one part.
+        var stages = owners.isEmpty() ? List.of(objects) : ArgoHooks.stages(objects);
+        for (var i = 0; i < stages.size(); i++) {
+            var plain = stages.get(i).stream()
+                    .filter(omitted.or(one -> !isForController(one)))
+                    .toList();
+            var children = stages.get(i).stream().filter(owners::contains).toList();
+            if (!plain.isEmpty()) {
+                parts.add(new GitOpsPart(
+                        place, namespace, plain, Optional.empty(), awaited && children.isEmpty(), false));
+            }
+            children.forEach(owner -> follow(owner, namespace, owners, awaited));
+            if (i < stages.size() - 1) {
+                endStage();
+            }
         }
-        var waves = ArgoHooks.stages(owners);
-        for (var wave : waves) {
-            wave.forEach(owner -> follow(owner, namespace, owners, awaited || waves.indexOf(wave) < waves.size() - 1));
+    }
+
+    private void endStage() {
+        if (!parts.isEmpty()) {
+            parts.add(parts.remove(parts.size() - 1).asLast());
         }
+    }
+
+    private boolean isForController(Yaml object) {
+        return object.is("HelmChartConfig", "kind")
+                ? seen.stream().map(KubeObjects::id).anyMatch(("HelmChart/" + KubeObjects.name(object))::equals)
+                : deploys(object) || isFlux(object) || object.is("AppProject", "kind");
     }
 
     private static boolean dependsOn(Yaml owner, Yaml other) {
@@ -147,6 +219,7 @@ public final class GitOps {
                 .filter(other -> dependsOn(owner, other))
                 .forEach(other -> follow(other, inherited, siblings, true));
         var awaited = blocking || siblings.stream().anyMatch(other -> dependsOn(other, owner));
+        ControllerFields.check(owner, KubeObjects.kind(owner), owner.get("spec"));
         var name = KubeObjects.name(owner);
         var place = checkout.place(owner, name)
                 .parseGenerated(YamlText.of(KubeObjects.id(owner)))
@@ -155,22 +228,18 @@ public final class GitOps {
                 .or(() -> owner.textAt("spec", "destination", "namespace"))
                 .filter(text -> !text.isEmpty());
         switch (KubeObjects.type(owner)) {
-            case RELEASE ->
+            case RELEASE, K3S_CHART ->
                 parts.add(new GitOpsPart(
                         place,
                         target.or(() -> owner.textAt("metadata", "namespace")).or(() -> inherited),
                         List.of(),
-                        Optional.of(flux.chart(owner)),
+                        Optional.of(isFlux(owner) ? flux.chart(owner) : K3sChart.of(owner, flux)),
                         awaited,
                         false));
             case KUSTOMIZATION -> {
                 var path = checkout.resolve(owner, owner.textAt("spec", "path").orElse("."));
                 if (wanted.test(path)) {
-                    add(
-                            place,
-                            target,
-                            substituted(customized(path, owner.get("spec"), place), flux.variables(owner)),
-                            awaited);
+                    add(place, target, postBuild(owner, kustomize(place).edited(path, owner.get("spec"))), awaited);
                 }
             }
             case APPLICATION -> add(place, target, application(owner, target.orElse("default"), place), awaited);
@@ -181,108 +250,56 @@ public final class GitOps {
         }
     }
 
-    /** Argo CD applies a rendered chart like any other manifests. */
+    /** Argo CD applies a rendered chart like any other manifests. Of two objects with one name, it takes the last. */
     private List<Yaml> application(Yaml owner, String namespace, Yaml place) {
-        var objects = new ArrayList<Yaml>();
-        for (var source : owner.listAt("spec", "sources").isEmpty()
-                ? List.of(owner.get("spec").get("source"))
-                : owner.listAt("spec", "sources")) {
-            refuse(owner, source, "plugin");
-            if (source.has("path") || source.has("chart")) {
-                var argo = new ArgoSource(checkout, owner, source).withOverrides();
-                var chart = argo.chart();
-                if (chart.isPresent()) {
-                    charts.add(chart.get());
-                    objects.addAll(chart.get()
-                            .render(
-                                    programs,
-                                    namespace,
-                                    ChartCapabilities.ofTestbed().after(seen),
-                                    place));
-                } else if (wanted.test(argo.path())) {
-                    objects.addAll(
-                            SourceFormat.of(argo.path()) == SourceFormat.KUSTOMIZE
-                                    ? customized(argo.path(), argo.source().atOrSelf("kustomize"), place)
-                                    : argo.manifests());
-                }
-            }
+        var objects = new LinkedHashMap<String, Yaml>();
+        var created = "{apiVersion: v1, kind: Namespace, metadata: {name: " + YamlText.of(namespace) + "}}";
+        var managed = owner.at("spec", "syncPolicy", "managedNamespaceMetadata")
+                .filter(any ->
+                        owner.textListAt("spec", "syncPolicy", "syncOptions").contains("CreateNamespace=true"))
+                .map(metadata -> place.parseGenerated(created).get(0).patched(metadata.under("metadata")));
+        var rendered = (owner.listAt("spec", "sources").isEmpty()
+                        ? List.of(owner.get("spec").get("source"))
+                        : ArgoSource.allOf(owner))
+                .stream()
+                        .filter(source -> source.has("path") || source.has("chart"))
+                        .map(source -> new ArgoSource(checkout, owner, source).withOverrides())
+                        .flatMap(source -> rendered(source, namespace, place));
+        Stream.concat(managed.stream(), rendered)
+                .map(ArgoHooks::fromHelm)
+                .filter(ArgoHooks::isSynced)
+                .forEach(object -> {
+                    var own = object.textAt("metadata", "namespace").orElse(namespace);
+                    var name = object.textAt("metadata", "name").orElse("#" + objects.size());
+                    objects.put(String.join("/", KubeObjects.type(object), own, name), object);
+                });
+        return List.copyOf(objects.values());
+    }
+
+    private Stream<Yaml> rendered(ArgoSource argo, String namespace, Yaml place) {
+        var chart = argo.chart();
+        var cluster = argo.capabilities(
+                chart.isPresent() ? "helm" : "kustomize",
+                ChartCapabilities.ofTestbed().after(seen));
+        if (chart.isPresent()) {
+            charts.add(chart.get());
+            return chart.get()
+                    .template(
+                            programs, argo.source().textAt("helm", "namespace").orElse(namespace), cluster, place);
         }
-        return objects;
-    }
-
-    static void refuse(Yaml owner, Yaml spec, String key) {
-        spec.at(key).filter(value -> !value.isList() || !value.list().isEmpty()).ifPresent(value -> {
-            throw value.problem(
-                    "'" + key + "' of " + KubeObjects.title(owner) + " is not supported",
-                    "Render its manifests yourself, and specify that file.");
-        });
-    }
-
-    /** As Flux does, a plain directory includes the kustomizations below it. */
-    private List<Yaml> read(Path path, Yaml place) {
-        if (SourceFormat.of(path) == SourceFormat.KUSTOMIZE) {
-            return KubeObjects.flatten(place.parseGenerated(
-                            RenderCommand.kustomize(programs, path, "--load-restrictor=LoadRestrictionsNone")))
-                    .stream()
-                    .filter(Yaml::isMapping)
-                    .toList();
+        if (!wanted.test(argo.path())) {
+            return Stream.empty();
         }
-        var files = ManifestFiles.in(path);
-        return Stream.concat(
-                        files.objects().stream(),
-                        files.sources().stream()
-                                .filter(inner -> SourceFormat.of(inner) == SourceFormat.KUSTOMIZE)
-                                .flatMap(inner -> read(inner, place).stream()))
-                .toList();
-    }
-
-    /** Lets Kustomize apply the settings that both controllers add to a directory's kustomization. */
-    private List<Yaml> customized(Path path, Yaml settings, Yaml place) {
-        var fields = new StringBuilder();
-        Stream.of("namePrefix", "nameSuffix", "patches", "replicas", "commonLabels", "commonAnnotations", "namespace")
-                .forEach(key -> settings.at(key)
-                        .ifPresent(value -> fields.append(value.under(key).document())));
-        settings.at("targetNamespace")
-                .ifPresent(value -> fields.append(value.under("namespace").document()));
-        settings.at("images")
-                .ifPresent(images -> fields.append(
-                        "images: " + images.list().stream().map(GitOps::image).toList() + "\n"));
-        settings.at("components")
-                .ifPresent(components -> fields.append("components: "
-                        + components.textListAt().stream()
-                                .map(one -> fromScratch(path.resolve(one)))
-                                .toList()
-                        + "\n"));
-        if (fields.isEmpty()) {
-            return read(path, place);
+        if (!argo.isKustomization()) {
+            return argo.manifests().stream();
         }
-        // One build, because Kustomize matches a generated ConfigMap to its users only once they have the same
-        // namespace.
-        var files = SourceFormat.of(path) == SourceFormat.KUSTOMIZE
-                ? Map.of("kustomization.yaml", fields + "resources: [" + fromScratch(path) + "]\n")
-                : Map.of(
-                        "kustomization.yaml",
-                        fields + "resources: [all.yaml]\n",
-                        "all.yaml",
-                        read(path, place).stream().map(Yaml::document).collect(Collectors.joining("---\n")));
-        return read(Checkout.scratch(files), place);
-    }
-
-    /** Kustomize accepts only relative paths, and every scratch directory has the same depth. */
-    private static String fromScratch(Path path) {
-        return YamlText.of(
-                Checkout.scratch(Map.of()).relativize(path.normalize()).toString());
-    }
-
-    /** Argo CD writes an image as {@code [OLD=]NAME[:TAG][@DIGEST]}. */
-    private static String image(Yaml image) {
-        var fields = new LinkedHashMap<>(image.textsAt());
-        image.textAt().map(IMAGE::matcher).filter(Matcher::matches).ifPresent(found -> {
-            fields.put("name", Objects.requireNonNullElse(found.group(1), found.group(2)));
-            fields.put("newName", found.group(2));
-            fields.put("newTag", Objects.toString(found.group(3), ""));
-            fields.put("digest", Objects.toString(found.group(4), ""));
-        });
-        return YamlText.of(fields);
+        var options = new ArrayList<String>();
+        // Older versions of Kustomize lack these options.
+        if (checkout.mentions("helmCharts")) {
+            options.add("--helm-kube-version=" + cluster.kubeVersion());
+            cluster.apiVersions().forEach(api -> options.add("--helm-api-versions=" + api));
+        }
+        return new KustomizeBuild(checkout, programs, place, options)
+                .edited(argo.path(), argo.kustomizeSettings()).stream();
     }
 }

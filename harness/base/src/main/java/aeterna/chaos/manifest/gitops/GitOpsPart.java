@@ -9,8 +9,11 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A step in the deployment of a GitOps source: either objects to apply, or a chart that Helm installs.
@@ -18,7 +21,7 @@ import java.util.Optional;
  * @param place the name of the object that asks for it
  * @param namespace that of the objects that name none
  * @param awaited whether it must be ready before the next part starts
- * @param last whether it ends its source, all of which must then be ready
+ * @param last whether it ends a wave or its source, after which every part so far must be ready
  */
 public record GitOpsPart(
         Yaml place,
@@ -36,6 +39,7 @@ public record GitOpsPart(
      * A chart with its values.
      *
      * @param path its directory, unless it is remote
+     * @param options further options of Helm
      * @param waits whether its hooks wait for its workloads
      */
     public record NamedChart(
@@ -43,17 +47,35 @@ public record GitOpsPart(
             Optional<RemoteChart> remote,
             String release,
             List<Path> values,
-            List<String> set,
+            List<String> options,
             boolean waits) {
+        static List<String> set(String key, String value, boolean asString) {
+            return List.of(asString ? "--set-string" : "--set", key + "=" + value);
+        }
+
+        static String withEscapedCommas(String value) {
+            return value.replaceAll("(?<!\\\\),", "\\\\,");
+        }
+
+        /** The flags of those fields that are true. */
+        static List<String> flags(Yaml settings, Map<String, String> byField) {
+            var fields = byField.keySet().stream().filter(settings::isTrue).sorted();
+            return new ArrayList<>(fields.map(byField::get).toList());
+        }
+
         /** The objects that an installation creates. Their errors point to the given place. */
         public List<Yaml> render(Programs programs, String namespace, ChartCapabilities capabilities, Yaml place) {
-            var helm = new HelmTemplate(programs, release, namespace, HelmTemplate.values(values, set), capabilities);
+            return template(programs, namespace, capabilities, place)
+                    .filter(HelmHooks::isInstalled)
+                    .toList();
+        }
+
+        Stream<Yaml> template(Programs programs, String namespace, ChartCapabilities capabilities, Yaml place) {
+            var all = Stream.concat(HelmTemplate.values(values, List.of()).stream(), options.stream());
+            var helm = new HelmTemplate(programs, release, namespace, all.toList(), capabilities);
             try {
-                return KubeObjects.flatten(
-                                place.parseGenerated(remote.map(helm::render).orElseGet(() -> helm.render(path))))
-                        .stream()
-                        .filter(object -> object.isMapping() && HelmHooks.isInstalled(object))
-                        .toList();
+                var text = remote.map(helm::render).orElseGet(() -> helm.render(path));
+                return KubeObjects.flatten(place.parseGenerated(text)).stream().filter(Yaml::isMapping);
             } catch (Problem failed) {
                 throw place.problem(failed.getMessage(), failed.remedy());
             }

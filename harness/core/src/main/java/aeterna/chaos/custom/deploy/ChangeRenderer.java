@@ -76,7 +76,14 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
         var chart = step.source().orElseThrow();
         var apis = release.chart().apiVersions();
         return new ManifestSource(
-                        chart.kind(), chart.path(), chart.values(), chart.set(), chart.remote(), apis, chart.place())
+                        chart.kind(),
+                        chart.path(),
+                        chart.values(),
+                        chart.set(),
+                        chart.remote(),
+                        apis,
+                        chart.options(),
+                        chart.place())
                 .upgraded(programs, release.release(), release.releaseNamespace(), release.earlierAmong(deployed));
     }
 }

@@ -21,7 +21,7 @@ final class ChartChecksum {
     /** @param rendered stands for a remote chart, whose version may not be fixed */
     static String of(ManifestSource chart, List<Yaml> rendered) {
         var digest = DigestUtils.getSha256Digest();
-        DigestUtils.updateDigest(digest, chart.set().toString());
+        DigestUtils.updateDigest(digest, chart.set() + String.join(" ", chart.options()));
         try {
             for (var file : chart.values()) {
                 DigestUtils.updateDigest(digest, file);

@@ -5,6 +5,7 @@ import aeterna.chaos.fault.change.HelmChart;
 import aeterna.chaos.fault.change.HelmRelease;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.stack.Inventory;
@@ -47,7 +48,13 @@ record ChartInstaller(
 
     /** Returns the source with the objects that Helm has installed. */
     RenderedSource install() {
-        var release = source.on(settings.testbed(), HELM_LIMIT);
+        // Flux installs releases side by side, so these pods may need a later one. Only hooks and dependants must wait
+        // for them.
+        var waits = source.step().helmWaits()
+                && (source.step().part().map(GitOpsPart::awaited).orElse(true)
+                        || !source.hooks(HelmHooks.POST_INSTALL).isEmpty());
+        var release = new HelmRelease(
+                source.programs(), settings.testbed(), source.release(), source.releaseNamespace(), HELM_LIMIT, waits);
         var latest = release.latest();
         var deployed = latest.filter(HelmRelease.Revision::deployed);
         var again = deployed.isPresent() && inventory.isDone(mark(source, "ready"));

@@ -109,6 +109,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
                         programs,
                         new GitOps.TestInputs(entry.variables(), secrets, false),
                         any -> true)
+                .omitting(object -> TestChanges.isAmong(object, changes.omitted()))
                 .parts(entry.place());
         if (parts.isEmpty()) {
             throw entry.place()
@@ -123,19 +124,18 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
                             SourceFormat.HELM,
                             chart.path(),
                             chart.values(),
-                            chart.set(),
+                            List.of(),
                             chart.remote(),
                             List.of(),
+                            chart.options(),
                             part.place()));
-            var waits = part.awaited()
-                    && part.chart().filter(chart -> chart.waits()).isPresent();
             steps.add(new ApplyStep(
                     part.place(),
                     source,
                     part.namespace(),
                     part.chart().map(chart -> chart.release()),
                     entry.waitFor(),
-                    waits,
+                    part.chart().filter(chart -> chart.waits()).isPresent(),
                     entry.timeout(),
                     Optional.of(part)));
         }

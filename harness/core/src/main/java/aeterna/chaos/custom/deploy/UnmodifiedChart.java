@@ -41,7 +41,8 @@ public final class UnmodifiedChart {
     public UnmodifiedChart(Path path, List<Path> values, String namespace, Programs programs) {
         var file = Files.isDirectory(path) ? path.resolve("Chart.yaml") : path;
         var place = Yaml.parse(file.toString(), "the chart");
-        chart = new ManifestSource(SourceFormat.HELM, path, values, List.of(), Optional.empty(), List.of(), place);
+        chart = new ManifestSource(
+                SourceFormat.HELM, path, values, List.of(), Optional.empty(), List.of(), List.of(), place);
         var step = new ApplyStep(place, Optional.of(chart));
         var objects = chart.objects(programs, namespace, namespace, List.of());
         source = new RenderedSource(step, programs, namespace, namespace, objects, false);

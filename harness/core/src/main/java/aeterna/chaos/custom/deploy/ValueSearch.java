@@ -69,6 +69,7 @@ record ValueSearch(RenderedSource source, List<Yaml> earlier) {
                         chart.set().stream().filter(pair -> !sets(pair, guess)).toList(),
                         chart.remote(),
                         chart.apiVersions(),
+                        chart.options(),
                         chart.place())));
             } finally {
                 Files.delete(file);

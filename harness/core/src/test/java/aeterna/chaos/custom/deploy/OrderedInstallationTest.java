@@ -660,6 +660,33 @@ class OrderedInstallationTest {
     }
 
     @Test
+    void everyHelmReleaseWithAPostInstallHookWaitsForItsPods() throws IOException {
+        chart();
+        var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: %s, annotations: {%s}}}";
+        var release = """
+                {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: %s}, spec: {chart: {spec: {chart: chart}}}}
+                ---
+                """;
+        write("apps.yaml", release.repeat(3).formatted("hooked", "plain", "last"));
+        programs.prints("helm template hooked", map.formatted("a", "helm.sh/hook: post-install"))
+                .prints("helm template plain", map.formatted("b", ""))
+                .prints("helm template last", map.formatted("c", ""))
+                .prints("helm get manifest", "")
+                .fails("helm history", "release: not found");
+
+        deploy("[{gitops: apps.yaml}]");
+
+        assertThat(programs.commands("helm upgrade hooked"))
+                .singleElement()
+                .asString()
+                .contains("--wait");
+        assertThat(programs.commands("helm upgrade plain"))
+                .singleElement()
+                .asString()
+                .doesNotContain("--wait");
+    }
+
+    @Test
     void theEntryAfterAGitOpsSourceWaitsForAllOfItsParts() throws IOException {
         Files.createDirectory(directory.resolve("last"));
         write("last/map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: last}}");

@@ -48,8 +48,8 @@ class SourceFixesTest {
                             "");
                 });
         var place = Yaml.parse("stack.yaml", "chart");
-        var source =
-                new ManifestSource(format, directory, List.of(values), List.of(), Optional.empty(), List.of(), place);
+        var source = new ManifestSource(
+                format, directory, List.of(values), List.of(), Optional.empty(), List.of(), List.of(), place);
         var step = new DeployStep.ApplyStep(place, Optional.of(source));
         var patch = new Explanation.ObjectPatch(
                 "apps/v1",
