@@ -21,11 +21,9 @@ record Probe(String name, ContainerProbe settings) {
     /** A probe of CloudNativePG's or Dragonfly's operator. Both raise the default timeout. */
     static Probe ofOperator(String name, Optional<Yaml> overrides) {
         var defaults = Yaml.parse(name, "timeoutSeconds: 5");
-        return new Probe(
-                name,
-                new ContainerProbe(
-                        defaults,
-                        overrides.filter(Yaml::isMapping).map(defaults::patched).orElse(defaults)));
+        var written = overrides.filter(Yaml::isMapping).orElse(defaults);
+        var complete = written.numberAt("timeoutSeconds").isPresent() ? written : written.patched(defaults);
+        return new Probe(name, new ContainerProbe(complete, complete));
     }
 
     Duration period() {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Optional;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,5 +118,12 @@ class ServedPodsTest {
     void settingsThatCannotBeReadAreTheDefaults() {
         var template = API.replace("periodSeconds: 5", "periodSeconds: '{{ .Values.period }}'");
         assertThat(floor(template, Manifest.TUNED, FailureMode.HUNG)).startsWith("23 s");
+    }
+
+    @Test
+    void anOperatorsTimeoutReplacesOneThatCannotBeRead() {
+        var probe = Probe.ofOperator("liveness", Optional.of(Yaml.parse("test", "timeoutSeconds: $TIMEOUT")));
+
+        assertThat(probe.failed().least().total()).hasSeconds(25);
     }
 }

@@ -94,7 +94,7 @@ public record StackDraft(
         return counts.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .filter(most ->
-                        most.getValue() >= unnamed || needsUnnamed(namespaces.get(most.getKey()), namespaces.get("")))
+                        most.getValue() > unnamed || needsUnnamed(namespaces.get(most.getKey()), namespaces.get("")))
                 .map(Map.Entry::getKey);
     }
 

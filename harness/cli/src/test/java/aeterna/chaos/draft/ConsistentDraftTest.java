@@ -167,4 +167,10 @@ class ConsistentDraftTest {
         assertThatThrownBy(() -> new CustomFaults(file, manifests, false).planned(ManifestAgreementTest.TOPOLOGY))
                 .hasMessageContaining(message);
     }
+
+    @Test
+    void aDependencyOfEqualSizeDoesNotDecideTheNamespace() throws IOException {
+        assertThat(draft(Files.readString(Path.of("src/test/mistakes/bank/app.yaml"))))
+                .contains("namespace: shop  # guessed");
+    }
 }
