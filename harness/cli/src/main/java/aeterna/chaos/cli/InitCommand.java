@@ -163,9 +163,9 @@ final class InitCommand implements Runnable {
 
     private StackDraft fromInput() {
         try {
-            var bytes = FileText.limited("standard input", System.in);
-            DraftInputLimit.checkBytes(bytes.length);
-            var manifests = CustomManifests.parse("standard input", new String(bytes, StandardCharsets.UTF_8));
+            var text = new String(FileText.limited("standard input", System.in), StandardCharsets.UTF_8);
+            DraftInputLimit.checkText(text);
+            var manifests = CustomManifests.parse("standard input", text);
             DraftInputLimit.checkObjects(manifests.objects());
             return new StackDraft(
                     named(StackDraft.namespaceOf(manifests).orElse("stack")),

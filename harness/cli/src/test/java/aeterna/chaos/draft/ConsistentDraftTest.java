@@ -173,4 +173,9 @@ class ConsistentDraftTest {
         assertThat(draft(Files.readString(Path.of("src/test/mistakes/bank/app.yaml"))))
                 .contains("namespace: shop  # guessed");
     }
+
+    @Test
+    void denseManifestsAreRefusedBelowTheSizeLimit() {
+        assertThatThrownBy(() -> draft("a: b\n".repeat(120_001))).hasMessageContaining("120000 fields");
+    }
 }
