@@ -101,14 +101,14 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
 
     private Optional<String> sparedWorkload(History attempt) {
         return placements().stream()
-                .flatMap(earlier -> earlier.sparedIn(Placement.of(attempt)).stream())
+                .flatMap(earlier -> earlier.sparedIn(PodsAtFault.of(attempt)).stream())
                 .findFirst()
                 .map(workload -> "pods of " + workload);
     }
 
     /** Where the pods ran in each excused attempt. */
-    public List<Placement> placements() {
-        return excused().stream().map(Placement::of).toList();
+    public List<PodsAtFault> placements() {
+        return excused().stream().map(PodsAtFault::of).toList();
     }
 
     private Stream<History> evidence() {

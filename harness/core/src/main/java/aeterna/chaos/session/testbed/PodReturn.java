@@ -8,8 +8,8 @@ import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Undo;
-import aeterna.chaos.model.results.Placement;
-import aeterna.chaos.model.results.Placement.PlacedReplica;
+import aeterna.chaos.model.results.PodsAtFault;
+import aeterna.chaos.model.results.PodsAtFault.PlacedReplica;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * Moves pods back to the nodes from which a fault moved them. It taints the other nodes instead of cordoning them, because a database
  * operator moves its primary off a cordoned node.
  */
-record PodReturn(Testbed testbed, Journal journal, Timekeeper time, Placement earlier) {
+record PodReturn(Testbed testbed, Journal journal, Timekeeper time, PodsAtFault earlier) {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 

@@ -5,7 +5,7 @@ import aeterna.chaos.journal.ResidueAudit;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.model.results.Placement;
+import aeterna.chaos.model.results.PodsAtFault;
 import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.MovesLeader;
@@ -107,7 +107,7 @@ public final class TestbedRepair {
         returnLeaders(stack, trial.slowFailovers(), disturbing);
     }
 
-    private void returnPods(Placement earlier, Consumer<String> disturbing) {
+    private void returnPods(PodsAtFault earlier, Consumer<String> disturbing) {
         try {
             new PodReturn(setup.testbed(), leftovers.journal(), time, earlier).carryOut(disturbing);
         } catch (InterruptedException stopped) {

@@ -7,8 +7,8 @@ import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.journal.Journal;
-import aeterna.chaos.model.results.Placement;
-import aeterna.chaos.model.results.Placement.PlacedReplica;
+import aeterna.chaos.model.results.PodsAtFault;
+import aeterna.chaos.model.results.PodsAtFault.PlacedReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ class PodReturnTest {
         Stream.of(nodes).forEach(node -> replica("web-" + cluster.pods.size(), node));
         var earlier = Stream.of("node-1", "node-1", "node-0").map(node -> new PlacedReplica("aeterna/web", node));
         var testbed = cluster.on(new FakeMachines("node-1", "node-0"));
-        new PodReturn(testbed, journal, time, new Placement(Set.of("node-1"), earlier.toList())).carryOut(told::add);
+        new PodReturn(testbed, journal, time, new PodsAtFault(Set.of("node-1"), earlier.toList())).carryOut(told::add);
     }
 
     @Test

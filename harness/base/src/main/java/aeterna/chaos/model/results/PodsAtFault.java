@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Where the stack's Ready replicas ran when a fault began. A node fault moves them, so the same nodes can be empty the next time. */
-public record Placement(Set<String> hitNodes, List<PlacedReplica> replicas) {
+public record PodsAtFault(Set<String> hitNodes, List<PlacedReplica> replicas) {
     /** One pod of a workload, which is named {@code namespace/name}. */
     public record PlacedReplica(String workload, String node) {}
 
-    static Placement of(History attempt) {
+    static PodsAtFault of(History attempt) {
         return attempt.injection()
-                .map(fault -> new Placement(fault.planned().hit().nodes(), replicasAt(attempt, fault.at())))
-                .orElse(new Placement(Set.of(), List.of()));
+                .map(fault -> new PodsAtFault(fault.planned().hit().nodes(), replicasAt(attempt, fault.at())))
+                .orElse(new PodsAtFault(Set.of(), List.of()));
     }
 
     private static List<PlacedReplica> replicasAt(History attempt, long moment) {
@@ -35,7 +35,7 @@ public record Placement(Set<String> hitNodes, List<PlacedReplica> replicas) {
     }
 
     /** A workload of which a later fault on the same nodes hit fewer pods. */
-    Optional<String> sparedIn(Placement later) {
+    Optional<String> sparedIn(PodsAtFault later) {
         return replicas.stream()
                 .map(PlacedReplica::workload)
                 .distinct()
