@@ -32,12 +32,16 @@ type nodeStorage struct {
 	sleep func(time.Duration)
 }
 
-// runBoot prepares a starting node's mounts. If a program is given, it also starts the DNS relay, and then replaces
+// runBoot prepares a starting node's mounts and packet filter. If a program is given, it also starts the DNS relay, and then replaces
 // itself with the program, which therefore keeps PID 1.
 func runBoot(program []string, _ io.Writer) error {
 	// Pods with mountPropagation do not start on private mounts.
 	if err := unix.Mount("", "/", "", unix.MS_SHARED|unix.MS_REC, ""); err != nil {
 		return fmt.Errorf("sharing the mounts, which needs a privileged container: %w", err)
+	}
+	// A kernel without nftables can still run a node.
+	if err := rejectUnknownServices(); err != nil {
+		fmt.Fprintln(os.Stderr, "warning: connections to a Service may hang after a boot:", err)
 	}
 	if err := (nodeStorage{"/", kernelIoctl, time.Sleep}).mountAll(); err != nil || len(program) == 0 {
 		return err

@@ -60,7 +60,7 @@ func (n *node) join(ctx context.Context, api access, net network, client dynamic
 		name: "kube-proxy", path: programsFolder + "/kube-proxy", grace: time.Second,
 		args: func() []string { return arguments(n.proxyFlags(net), n.proxyArgs) },
 	})
-	pods := &podNetwork{node: n.name, nodeIP: n.address, clusterCIDR: net.ClusterCIDR, serviceCIDR: net.ServiceCIDR, children: n.children}
+	pods := &podNetwork{node: n.name, nodeIP: n.address, clusterCIDR: net.ClusterCIDR, children: n.children}
 	go pods.run(ctx, client)
 	if net.NetworkPolicy != policiesOff {
 		go (&networkPolicies{node: n.name, children: n.children}).run(ctx, client)
@@ -152,15 +152,12 @@ func kubeletSettings(resolv string, net network) map[string]any {
 		"clusterDNS":               []string{net.ClusterDNS},
 		"clusterDomain":            net.ClusterDomain,
 		"containerRuntimeEndpoint": "unix://" + containerdSocket,
-		"containerLogMaxFiles":     2,
-		"containerLogMaxSize":      "5Mi",
 		"evictionHard":             map[string]string{"imagefs.available": "5%", "nodefs.available": "5%"},
 		"failCgroupV1":             false,
 		"failSwapOn":               false,
 		"resolvConf":               resolv,
 		"rotateCertificates":       true,
 		"serializeImagePulls":      false,
-		"registryPullQPS":          0,
 		"volumeStatsAggPeriod":     "10m0s",
 		"enableProfilingHandler":   false,
 	}

@@ -35,7 +35,6 @@ var clusterObjects string
 // network is what every node must know of the cluster's addresses. The server publishes it, agents read it when they join.
 type network struct {
 	ClusterCIDR   string `json:"clusterCIDR"`
-	ServiceCIDR   string `json:"serviceCIDR"`
 	ClusterDNS    string `json:"clusterDNS"`
 	ClusterDomain string `json:"clusterDomain"`
 	NetworkPolicy string `json:"networkPolicy"`

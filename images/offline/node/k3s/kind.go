@@ -117,7 +117,7 @@ func (n *node) runKind(ctx context.Context) error {
 		name: "kube-proxy", path: programsFolder + "/kube-proxy", grace: time.Second,
 		args: func() []string { return arguments(n.proxyFlags(net), []string{"kubeconfig=" + kubeadmCredentials}) },
 	})
-	pods := &podNetwork{node: n.name, nodeIP: n.address, clusterCIDR: net.ClusterCIDR, serviceCIDR: net.ServiceCIDR, children: n.children}
+	pods := &podNetwork{node: n.name, nodeIP: n.address, clusterCIDR: net.ClusterCIDR, children: n.children}
 	go pods.run(ctx, client)
 	go (&networkPolicies{node: n.name, children: n.children}).run(ctx, client)
 	return nil
@@ -211,15 +211,14 @@ func kindNetwork(settings string) (network, error) {
 	for _, document := range strings.Split(settings, "\n---\n") {
 		var cluster struct {
 			Networking struct {
-				PodSubnet     string `json:"podSubnet"`
-				ServiceSubnet string `json:"serviceSubnet"`
+				PodSubnet string `json:"podSubnet"`
 			} `json:"networking"`
 		}
 		if err := yaml.Unmarshal([]byte(document), &cluster); err != nil {
 			return net, err
 		}
 		if cluster.Networking.PodSubnet != "" {
-			net.ClusterCIDR, net.ServiceCIDR = cluster.Networking.PodSubnet, cluster.Networking.ServiceSubnet
+			net.ClusterCIDR = cluster.Networking.PodSubnet
 			return net, nil
 		}
 	}

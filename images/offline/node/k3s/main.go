@@ -1,6 +1,6 @@
 // Command k3s is the offline node: it stands in for rancher/k3s where no image registry can be reached, and takes the
-// same options. As process 1 of the container it starts containerd, Kubernetes and, on a server, etcd, keeps them
-// running, routes pods between nodes, and brings the node back by itself when its container is killed and started.
+// same options. As process 1 of the container it starts containerd, Kubernetes and, on a server, etcd,
+// routes pods between nodes, and brings the node back by itself when its container is killed and started.
 package main
 
 import (
@@ -66,6 +66,8 @@ func run(o options) error {
 		if err := prepareKind(); err != nil {
 			return err
 		}
+	} else {
+		n.children.fatal = fail
 	}
 	if err := n.boot(); err != nil {
 		return err

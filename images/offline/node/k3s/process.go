@@ -21,6 +21,8 @@ import (
 type children struct {
 	mu      sync.Mutex
 	waiting map[int]chan syscall.WaitStatus
+	// fatal ends the node when a program exits, as in k3s. If it is nil, the program is restarted, as by systemd in kind.
+	fatal func(why string)
 }
 
 func newChildren() *children {
@@ -98,6 +100,8 @@ type program struct {
 	env  []string
 	// grace is how long an orderly stop may take before the program is killed.
 	grace time.Duration
+	// mayExit is set if an exit is part of normal operation.
+	mayExit bool
 
 	children *children
 	stop     context.CancelFunc
@@ -109,6 +113,7 @@ const (
 	restartAfter   = 500 * time.Millisecond
 	restartAtMost  = 5 * time.Second
 	consideredUp   = 10 * time.Second
+	startUp        = time.Minute
 	programsFolder = "/usr/local/lib/k3s"
 )
 
@@ -123,6 +128,10 @@ func (c *children) keepRunning(p *program) *program {
 			if ctx.Err() != nil {
 				return
 			}
+			if c.endsNode(p, time.Since(started)) {
+				c.fatal(p.name + " " + outcome)
+				return
+			}
 			if time.Since(started) > consideredUp {
 				pause = restartAfter
 			}
@@ -135,6 +144,11 @@ func (c *children) keepRunning(p *program) *program {
 		}
 	}()
 	return p
+}
+
+// endsNode excuses an exit during start-up: k3s starts its components in order, while these retry until the others are up.
+func (c *children) endsNode(p *program, ran time.Duration) bool {
+	return c.fatal != nil && !p.mayExit && ran > startUp
 }
 
 // once runs the program until it ends or is told to stop, and says how it ended.

@@ -111,3 +111,13 @@ func TestALogDoesNotGrowBeyondItsSize(t *testing.T) {
 		t.Errorf("a reopened log counts from %d, holds %d", again.size, len(before))
 	}
 }
+
+func TestOnlyAnUnexpectedExitEndsAK3sNode(t *testing.T) {
+	k3s, kind := &children{fatal: fail}, &children{}
+	if !k3s.endsNode(&program{}, time.Hour) {
+		t.Error("a crash is survived")
+	}
+	if k3s.endsNode(&program{}, time.Second) || k3s.endsNode(&program{mayExit: true}, time.Hour) || kind.endsNode(&program{}, time.Hour) {
+		t.Error("a program that should be restarted ends the node")
+	}
+}

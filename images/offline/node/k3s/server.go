@@ -147,13 +147,15 @@ func (n *node) runServer(ctx context.Context) error {
 	n.keepRunning(&program{
 		name: "kube-controller-manager", path: programsFolder + "/kube-controller-manager", grace: time.Second,
 		args: func() []string { return arguments(n.controllerFlags(plane), n.controllerArgs) },
+		// It exits when it loses its lease in an API outage. That of k3s has no lease.
+		mayExit: true,
 	})
 	n.keepRunning(&program{
 		name: "kube-scheduler", path: programsFolder + "/kube-scheduler", grace: time.Second,
 		args: func() []string { return arguments(n.schedulerFlags(), n.schedulerArgs) },
 	})
 
-	net := network{ClusterCIDR: n.clusterCIDR, ServiceCIDR: n.serviceCIDR, ClusterDNS: n.clusterDNS, ClusterDomain: n.clusterDomain, NetworkPolicy: "on"}
+	net := network{ClusterCIDR: n.clusterCIDR, ClusterDNS: n.clusterDNS, ClusterDomain: n.clusterDomain, NetworkPolicy: "on"}
 	if n.noNetworkPolicy {
 		net.NetworkPolicy = policiesOff
 	}
@@ -234,14 +236,14 @@ func awaitReady(ctx context.Context, admin access) error {
 	}
 }
 
-// etcdFlags: a machine that is powered off by a fault here keeps its host's page cache, so nothing is gained by syncing,
-// and on a shared disk much is lost.
+// etcdFlags keeps few old files, because a testbed has the data directory in memory.
 func etcdFlags() []flag {
 	client, peer := "http://127.0.0.1:2379", "http://127.0.0.1:2380"
 	return []flag{
 		{"name", "default"},
 		{"data-dir", etcdFolder},
-		{"unsafe-no-fsync", "true"},
+		{"max-wals", "1"},
+		{"max-snapshots", "1"},
 		{"listen-client-urls", client},
 		{"advertise-client-urls", client},
 		{"listen-peer-urls", peer},
@@ -298,8 +300,6 @@ func (n *node) controllerFlags(p controlPlane) []flag {
 		{"cluster-cidr", n.clusterCIDR},
 		{"cluster-signing-cert-file", p.ca.certFile},
 		{"cluster-signing-key-file", p.ca.keyFile},
-		{"kube-api-qps", "100"},
-		{"kube-api-burst", "200"},
 		// Alone as it is: one that was cut off from the API ends, and its successor gives every node its full time to be heard
 		// of again. Going on, it would take all of them for dead at once and withdraw all endpoints.
 		{"leader-elect", "true"},
@@ -320,8 +320,6 @@ func (n *node) schedulerFlags() []flag {
 		{"authentication-kubeconfig", kubeconfig},
 		{"authorization-kubeconfig", kubeconfig},
 		{"bind-address", "127.0.0.1"},
-		{"kube-api-qps", "100"},
-		{"kube-api-burst", "200"},
 		{"leader-elect", "false"},
 		{"profiling", "false"},
 		{"v", verbosity(n.debug)},

@@ -29,6 +29,12 @@ final class K3sNodes {
     /** Written by {@code netops boot}. Without it, k3s replaces Docker's loopback resolver with 8.8.8.8. */
     private static final String POD_RESOLV_CONF = "/run/netops/resolv.conf";
 
+    /** In memory, because a stall of the shared disk would cost operators their leases. No fault restarts the control plane. */
+    private static final String DATASTORE = "/var/lib/rancher/k3s/server/db";
+
+    /** With Kubernetes' lower defaults, the endpoints of a lost zone are withdrawn later. */
+    private static final Map<String, String> REQUEST_RATES = Map.of("kube-api-qps", "100", "kube-api-burst", "200");
+
     private final TestbedRequest request;
     private final Blueprint.Materials materials;
     private final Addresses addresses;
@@ -62,13 +68,13 @@ final class K3sNodes {
         // Testcontainers would otherwise publish a second port on all host addresses.
         server.setExposedPorts(List.of(K3s.API_PORT));
         server.withCommand(serverCommand(node)).waitingFor(new ServerStart());
-        return configured(server);
+        return configured(server).withTmpFs(Map.of("/run", "", "/var/run", "", DATASTORE, ""));
     }
 
     private GenericContainer<?> worker(Node node) {
         var agent = new GenericContainer<>(imageName(materials.node().reference()));
         agent.withCommand(agentCommand(node)).withStartupCheckStrategy(new IsRunningStartupCheckStrategy());
-        return configured(agent);
+        return configured(agent).withTmpFs(Map.of("/run", "", "/var/run", ""));
     }
 
     /**
@@ -89,7 +95,6 @@ final class K3sNodes {
         container.setBinds(new ArrayList<>());
         return container
                 .withPrivilegedMode(true)
-                .withTmpFs(Map.of("/run", "", "/var/run", ""))
                 .withCreateContainerCmdModifier(create -> create
                         // Reuse identifies the node image by this name.
                         .withImage(materials.node().reference())
@@ -122,8 +127,12 @@ final class K3sNodes {
                                 // Plain routes without an overlay, so that disconnecting a node's link also disconnects
                                 // its pods.
                                 "--flannel-backend=host-gw",
+                                // It would give every node the instance type k3s, which no stack selects.
+                                "--disable-cloud-controller",
                                 // The testbed installs its add-ons itself, spread over zones.
                                 "--disable=coredns,metrics-server,local-storage,traefik,servicelb"),
+                        arguments("--kube-controller-manager-arg", REQUEST_RATES),
+                        arguments("--kube-scheduler-arg", REQUEST_RATES),
                         arguments(
                                 "--kube-controller-manager-arg",
                                 request.timers().controllerManager()),
@@ -181,6 +190,10 @@ final class K3sNodes {
             volumeStatsAggPeriod: 15s
             # All nodes share the machine's disk, and none may react to how full it is.
             imageGCHighThresholdPercent: 100
+            containerLogMaxFiles: 2
+            containerLogMaxSize: 5Mi
+            # A node loads all images of a stack at once.
+            registryPullQPS: 0
             # The operator of PostgreSQL asks for it (stack/flavours/operators/postgres.yaml).
             allowedUnsafeSysctls: [net.ipv4.tcp_retries2]
             """);

@@ -54,7 +54,7 @@ public record Kind(Programs programs, Function<Progress, Path> program, Path sta
                 .text();
         return List.of(() -> {
             create(container, settings, progress);
-            mountVolumesAtBoot(container.request(), materials.netops());
+            installNetops(container.request(), materials.netops());
             if (materials.node().flavour() == Image.Flavour.REAL) {
                 removeProvisioner(container.request());
             }
@@ -133,8 +133,8 @@ public record Kind(Programs programs, Function<Progress, Path> program, Path sta
                 inside(containers.get(0), "echo " + value + " >/proc/sys/" + setting.replace('.', '/')));
     }
 
-    /** systemd reads the drop-in at the node's next start. Until then, the provisioner mounts each volume that it creates. */
-    private void mountVolumesAtBoot(TestbedRequest request, Path netops) {
+    /** systemd reads the drop-in at the node's next start. For this start, the command is run directly. */
+    private void installNetops(TestbedRequest request, Path netops) {
         request.topology().nodes().parallelStream()
                 .map(node -> KindNodes.container(request.name(), node.name()))
                 .forEach(node -> {
@@ -142,7 +142,8 @@ public record Kind(Programs programs, Function<Progress, Path> program, Path sta
                             "docker", "cp", netops.toString(), node + ":" + Blueprint.Materials.NETOPS_IN_NODE));
                     inside(node, """
     mkdir -p /etc/systemd/system/kubelet.service.d
-    printf '[Service]\\nExecStartPre=%s boot\\n' >/etc/systemd/system/kubelet.service.d/20-volumes.conf
+    printf '[Service]\\nExecStartPre=%1$s boot\\n' >/etc/systemd/system/kubelet.service.d/20-volumes.conf
+    %1$s boot
     """.formatted(Blueprint.Materials.NETOPS_IN_NODE));
                 });
     }
