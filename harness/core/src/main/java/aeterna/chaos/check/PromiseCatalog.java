@@ -208,8 +208,9 @@ public final class PromiseCatalog {
                     "No replica was Ready at the start"),
             new PromiseReference(
                     "networkPolicy",
-                    "A NetworkPolicy admits only the gateway.",
-                    "There was no attempt before, during or after the fault"),
+                    "A NetworkPolicy admits only the gateway. After the fault, an admission in a new or restarted pod's first 10 s"
+                            + " of being Ready is only reported.",
+                    "There was no attempt before, during or after the fault, or after such an admission"),
             new PromiseReference("alertFires", "The time from the injection until an alert fires.", ""),
             new PromiseReference("onlyExpectedAlerts", "Only the named alerts fire.", ""),
             new PromiseReference(

@@ -16,6 +16,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is judged by what clients went through and were told. */
 class ClientPromisesTest {
@@ -167,6 +169,21 @@ class ClientPromisesTest {
     void aDoorThatOpensForAMomentIsOpen() {
         probedThroughout("api-1");
         assertThatIs(Promises.policyEnforced(), Verdict.BROKEN, "pg-1 was admitted by api-1, 5 s after the fault");
+    }
+
+    private void apiReady(long second, int restarts) {
+        histories.add(new Entry.PodSeen(
+                Duration.ofSeconds(second).toNanos(), "app/api-1", "uid", restarts, "", "node-1", true, false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, 1, 22, HELD", "12, 1, 23, BROKEN", "12, 0, 16, BROKEN", "20, 1, 26, VOID"})
+    void onlyAPodThatHasJustStartedMayAdmitAConnection(long ready, int restarts, long admitted, Verdict verdict) {
+        apiReady(9, 0);
+        apiReady(ready, restarts);
+        probedThroughout();
+        probed(admitted * 1_000, 3, "api-1");
+        assertThatIs(Promises.policyEnforced(), verdict, "pg-1 was admitted by api-1");
     }
 
     @Test
