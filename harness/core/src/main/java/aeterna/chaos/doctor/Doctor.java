@@ -190,13 +190,13 @@ public record Doctor(
         return lacksDebootstrap()
                 ? absent(
                         "debootstrap",
-                        "debootstrap",
+                        List.of("debootstrap", "mmdebstrap"),
                         recipe -> recipe.debootstrap().isPresent())
                 : Diagnosis.ok("debootstrap", host.isRoot() ? "installed" : "not needed without root");
     }
 
     /** A missing tool that only some recipes need. It is always installed if permitted, because offline images may need it. */
-    private Diagnosis absent(String tool, String debianPackage, Predicate<Recipe> needsIt) {
+    private Diagnosis absent(String tool, List<String> debianPackages, Predicate<Recipe> needsIt) {
         boolean needed;
         try {
             needed = unbuilt.get().stream().anyMatch(needsIt);
@@ -210,7 +210,7 @@ public record Doctor(
                                 tool,
                                 "not installed",
                                 "./chaos up does not need it now, but --image-source offline may."))
-                .fixedBy(new AutoFix.Packages(List.of(debianPackage)));
+                .fixedBy(new AutoFix.Packages(debianPackages));
     }
 
     private Diagnosis pip() {
@@ -221,7 +221,10 @@ public record Doctor(
                         .ok();
         return there
                 ? Diagnosis.ok("pip", "installed")
-                : absent("pip", "python3-pip", recipe -> !recipe.wheels().isEmpty());
+                : absent(
+                        "pip",
+                        List.of("python3-pip"),
+                        recipe -> !recipe.wheels().isEmpty());
     }
 
     private Diagnosis cgroup() {

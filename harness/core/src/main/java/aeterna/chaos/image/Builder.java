@@ -19,14 +19,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.commons.io.FileUtils;
 
 /**
- * Builds offline images in two parallel lanes: one compiles (CPU-bound), and the other downloads and assembles (I/O-bound). Finished parts
- * are reused from the {@link BuildCache}.
+ * Builds offline images in three parallel lanes, which download the inputs of Go programs, compile them, and assemble the images.
+ * Finished parts are reused from the {@link BuildCache}.
  */
 final class Builder {
     /** Step 3/9 of the classic builder, [3/9] of BuildKit. */
@@ -38,6 +39,8 @@ final class Builder {
 
     /** About the CPU shares of all nodes together. BuildKit accepts the option but ignores it. */
     private static final int CPU_SHARES = 32_768;
+
+    private static final int LANES = 3;
 
     private final Programs programs;
     private final BuildCache cache;
@@ -75,16 +78,30 @@ final class Builder {
     }
 
     private void runLanes(List<Recipe> recipes, Recipes base, Progress progress) {
-        var lanes = Executors.newFixedThreadPool(2);
+        var lanes = Executors.newFixedThreadPool(LANES);
         try {
             var done = new ExecutorCompletionService<Void>(lanes);
             var compiled = new HashMap<Recipe, CompletableFuture<Void>>();
             recipes.forEach(recipe -> compiled.put(
                     recipe,
                     recipe.go().isEmpty() ? CompletableFuture.completedFuture(null) : new CompletableFuture<>()));
+            // Both lanes take the programs in the same order.
+            var downloaded = new Semaphore(0);
             done.submit(() -> {
                 for (Recipe recipe : recipes) {
-                    recipe.go().forEach(binary -> compiler.compile(recipe, binary, progress));
+                    for (GoBinary binary : packagedLast(recipe)) {
+                        compiler.download(recipe, binary, progress);
+                        downloaded.release();
+                    }
+                }
+                return null;
+            });
+            done.submit(() -> {
+                for (Recipe recipe : recipes) {
+                    for (GoBinary binary : packagedLast(recipe)) {
+                        downloaded.acquire();
+                        compiler.compileDownloaded(recipe, binary, progress);
+                    }
                     compiled.get(recipe).complete(null);
                 }
                 return null;
@@ -97,13 +114,20 @@ final class Builder {
                 }
                 return null;
             });
-            // Fail fast: the first failure cancels the other lane.
-            for (var lane = 0; lane < 2; lane++) {
+            // Fail fast: the first failure cancels the other lanes.
+            for (var lane = 0; lane < LANES; lane++) {
                 AsyncResults.result(() -> done.take().get(), "the build was interrupted");
             }
         } finally {
             shutDown(lanes);
         }
+    }
+
+    /** A download from conda-forge gives the compiler no work, so it must not wait for one. */
+    private static List<GoBinary> packagedLast(Recipe recipe) {
+        return recipe.go().stream()
+                .sorted(Comparator.comparing(binary -> !binary.conda().isEmpty()))
+                .toList();
     }
 
     /** Images without Go programs are built first, while the compiler runs. Each still follows its base. */

@@ -12,6 +12,9 @@ import java.util.List;
 
 /** The root file system of the base image: from debootstrap where that can run, and otherwise from Debian's own image. */
 record DebianBase(Programs programs, BuildCache cache, boolean root) {
+    /** The hooks of a recent mmdebstrap. Without them, it installs all of Perl to merge /usr. */
+    static final String MERGED_USR = "/usr/share/mmdebstrap/hooks/merged-usr";
+
     /** Debian's own images that these recipes start from, because debootstrap cannot run here. */
     List<String> images(List<Recipe> recipes) {
         return recipes.stream()
@@ -49,15 +52,23 @@ record DebianBase(Programs programs, BuildCache cache, boolean root) {
                 // A private mount namespace removes debootstrap's mounts even if it is killed.
                 command.addAll(List.of("unshare", "--mount"));
             }
+            var apt = new AptSettings(programs);
+            var mirror = apt.mirror();
+            // mmdebstrap installs the same packages faster. It needs Debian's keys, which a host with its
+            // mirror has.
             command.addAll(
-                    List.of("debootstrap", "--variant=" + tree.variant(), "--cache-dir=" + packages.toAbsolutePath()));
+                    mirror.isPresent()
+                                    && programs.find(MERGED_USR + "/essential00.sh")
+                                            .isPresent()
+                            ? List.of("mmdebstrap", "--hook-dir=" + MERGED_USR)
+                            : List.of("debootstrap", "--cache-dir=" + packages.toAbsolutePath()));
+            command.add("--variant=" + tree.variant());
             if (!tree.include().isEmpty()) {
                 command.add("--include=" + String.join(",", tree.include()));
             }
             Path files = draft.resolve("tree");
             command.addAll(List.of(tree.suite(), files.toString()));
-            var apt = new AptSettings(programs);
-            apt.mirror().ifPresent(command::add);
+            mirror.ifPresent(command::add);
             var bootstrap = Invocation.of(command).with("LC_ALL", "C").with("DEBIAN_FRONTEND", "noninteractive");
             step.run(apt.proxy()
                     .map(proxy -> bootstrap.with("http_proxy", proxy))

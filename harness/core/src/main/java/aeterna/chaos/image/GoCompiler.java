@@ -79,9 +79,9 @@ record GoCompiler(
         if (whole) {
             others.addAll(Set.of(Recipes.FILE, "Dockerfile"));
         }
-        String hash =
-                new Digest().add(binary.toString()).addTree(module, others).hex();
-        return recipe.name() + "." + binary.output() + "-" + hash;
+        var digest = new Digest().add(binary.toString()).addTree(module, others);
+        ClientGoOverlay.of(recipe).ifPresent(overlay -> digest.addTree(overlay.files(), Set.of()));
+        return recipe.name() + "." + binary.output() + "-" + digest.hex();
     }
 
     /** The directory of a Go module, which is downloaded if needed. */
@@ -124,8 +124,35 @@ record GoCompiler(
 
     /** Compiles one unless that was done before. */
     void compile(Recipe recipe, GoBinary binary, Progress progress) {
+        download(recipe, binary, progress);
+        compileDownloaded(recipe, binary, progress);
+    }
+
+    /** Downloads a missing program from conda-forge, or else the Go modules that it imports. */
+    void download(Recipe recipe, GoBinary binary, Progress progress) {
+        if (!lacks(recipe, binary) || fetched(recipe, binary, part(recipe, binary), progress)) {
+            return;
+        }
+        try (var step = new LoggedStep(
+                programs,
+                cache,
+                progress,
+                recipe,
+                binary.output() + "-modules",
+                "fetching the Go modules of " + binary.output())) {
+            step.run(toolchain
+                    .require()
+                    .with(platform, List.of("list", "-deps", "-buildvcs=false", "-tags=" + binary.tags(), binary.pkg()))
+                    .in(binary.folder(recipe.folder()))
+                    // Go downloads one module for each CPU at a time.
+                    .with("GOMAXPROCS", "16"));
+        }
+    }
+
+    /** The part of {@link #compile} that follows {@link #download}. */
+    void compileDownloaded(Recipe recipe, GoBinary binary, Progress progress) {
         String part = part(recipe, binary);
-        if (Files.exists(cache.part(part)) || fetched(recipe, binary, part, progress)) {
+        if (Files.exists(cache.part(part))) {
             return;
         }
         Path draft = cache.draft(part);
@@ -138,6 +165,10 @@ record GoCompiler(
         GoToolchain.Go go = toolchain.require();
         Path module = binary.folder(recipe.folder());
         var flags = new ArrayList<String>(List.of("-trimpath", "-buildvcs=false"));
+        ClientGoOverlay.of(recipe)
+                .map(overlay ->
+                        overlay.write(moduleFolder(recipe, ClientGoOverlay.MODULE), module, cache.draft("overlay")))
+                .ifPresent(modules -> flags.add("-modfile=" + modules));
         if (!binary.tags().isEmpty()) {
             flags.add("-tags=" + binary.tags());
         }
@@ -156,9 +187,7 @@ record GoCompiler(
             list.addAll(List.of("-f", "{{if .Stale}}stale {{.StaleReason}}{{end}}", binary.pkg()));
             var stale = new AtomicLong();
             step.run(go.with(platform, list).in(module), (line, shown) -> {
-                if (line.startsWith("go: downloading ")) {
-                    shown.at(0, 0, line.substring("go: ".length()));
-                } else if (line.startsWith("stale ") && !line.contains("available in build cache")) {
+                if (line.startsWith("stale ") && !line.contains("available in build cache")) {
                     stale.incrementAndGet();
                 }
             });

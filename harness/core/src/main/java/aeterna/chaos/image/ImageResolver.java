@@ -191,6 +191,7 @@ public final class ImageResolver {
      * because the nodes pull it from its own registry.
      */
     public Map<String, Image> resolve(Map<String, Image> images) {
+        inspectTogether(images.values());
         var served = new HashMap<String, String>();
         var resolved = new LinkedHashMap<String, Image>();
         images.forEach((key, image) -> {
@@ -227,15 +228,37 @@ public final class ImageResolver {
                         .orElse(null)));
     }
 
+    /** One call of Docker instead of one for each image. If any is missing, they are inspected separately later. */
+    private void inspectTogether(Collection<Image> images) {
+        var names = images.stream()
+                .map(image -> ImageReference.normalized(image.reference()))
+                .filter(name -> !found.containsKey(name))
+                .distinct()
+                .toList();
+        var inspected = names.size() > 1 ? inDocker(names) : List.<LocalImage>of();
+        for (var i = 0; i < inspected.size(); i++) {
+            found.put(names.get(i), inspected.get(i));
+        }
+    }
+
     private Optional<LocalImage> inDocker(String name) {
+        return inDocker(List.of(name)).stream().findFirst();
+    }
+
+    /** In the order of the names; empty unless Docker has them all. */
+    private List<LocalImage> inDocker(List<String> names) {
         var answer = programs.capture(
-                Invocation.of("docker", "image", "inspect", "--format", "{{.Id}} {{.Os}}/{{.Architecture}}", name)
+                Invocation.of("docker", "image", "inspect", "--format", "{{.Id}} {{.Os}}/{{.Architecture}}")
+                        .and(names)
                         .atMost(TIMEOUT));
-        var words = answer.out().strip().split(" ", 2);
-        // Podman omits the algorithm.
-        return answer.ok() && words.length == 2
-                ? Optional.of(new LocalImage(words[0].contains(":") ? words[0] : "sha256:" + words[0], words[1]))
-                : Optional.empty();
+        var images = answer.out()
+                .lines()
+                .map(line -> line.strip().split(" ", 2))
+                .filter(words -> words.length == 2)
+                // Podman omits the algorithm.
+                .map(words -> new LocalImage(words[0].contains(":") ? words[0] : "sha256:" + words[0], words[1]))
+                .toList();
+        return answer.ok() && images.size() == names.size() ? images : List.of();
     }
 
     private String platform() {

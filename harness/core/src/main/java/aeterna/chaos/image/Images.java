@@ -31,6 +31,7 @@ public final class Images {
     private final EngineCommand engineCommand;
     private final HubMirror mirror;
     private final Retries retries;
+    private List<String> upcoming = List.of();
 
     Images(
             Recipes recipes,
@@ -62,7 +63,7 @@ public final class Images {
         var compiler = GoCompiler.forHost(programs, environment);
         boolean root = "root".equals(System.getProperty("user.name"));
         return new Images(
-                Recipes.read(home.resolve("images")),
+                Recipes.onDemand(home.resolve("images")),
                 mode,
                 programs,
                 compiler.cache(),
@@ -125,6 +126,35 @@ public final class Images {
      * @throws Problem when a registry answers and a pull from it fails three times
      */
     public Map<String, Image> ensure(Collection<String> names, Progress progress) {
+        var missing = missingAfterPull(names, progress);
+        if (!missing.isEmpty()) {
+            var together = new ArrayList<>(missingAfterPull(upcoming, progress));
+            together.addAll(missing);
+            cache.exclusively(progress, () -> build(together, progress));
+        }
+        Map<String, Image> images = have(names);
+        for (String name : names) {
+            if (!images.containsKey(name)) {
+                throw new Problem(
+                        "the image " + name + " was removed during this command",
+                        "Another program removes images from Docker. Stop it and run the command again.");
+            }
+        }
+        return images;
+    }
+
+    /** Runs work whose builds also include the named images, because a larger build overlaps more downloads with compilation. */
+    public void buildingAlso(List<String> names, Runnable work) {
+        upcoming = names;
+        try {
+            work.run();
+        } finally {
+            upcoming = List.of();
+        }
+    }
+
+    /** Pulls as {@link #ensure} does, and returns the names of the images that would have to be built. */
+    public List<String> missingAfterPull(Collection<String> names, Progress progress) {
         names.forEach(recipes::get);
         Set<String> there = engineCommand.references();
         var upstream = names.stream()
@@ -146,18 +176,7 @@ public final class Images {
                 missing.add(name);
             }
         }
-        if (!missing.isEmpty()) {
-            cache.exclusively(progress, () -> build(missing, progress));
-        }
-        Map<String, Image> images = have(names);
-        for (String name : names) {
-            if (!images.containsKey(name)) {
-                throw new Problem(
-                        "the image " + name + " was removed during this command",
-                        "Another program removes images from Docker. Stop it and run the command again.");
-            }
-        }
-        return images;
+        return missing;
     }
 
     /**

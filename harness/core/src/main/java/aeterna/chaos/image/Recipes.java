@@ -35,10 +35,12 @@ public final class Recipes {
     private static final Pattern IMAGE_REFERENCE =
             Pattern.compile("[a-z0-9]([a-z0-9._:/-]*[a-z0-9])?(:[A-Za-z0-9_][A-Za-z0-9._-]*|@sha256:[0-9a-f]{64})");
 
-    private final Map<String, Recipe> recipes;
+    private final Map<String, Path> folders;
+    private final Map<String, Yaml> files = new HashMap<>();
+    private final Map<String, Recipe> read = new HashMap<>();
 
-    private Recipes(Map<String, Recipe> recipes) {
-        this.recipes = recipes;
+    private Recipes(Map<String, Path> folders) {
+        this.folders = folders;
     }
 
     /**
@@ -46,6 +48,13 @@ public final class Recipes {
      * and reason when one is malformed.
      */
     public static Recipes read(Path folder) {
+        var recipes = onDemand(folder);
+        recipes.names().forEach(recipes::get);
+        return recipes;
+    }
+
+    /** The same, but each recipe is read when it is first used. Hashing all of them would slow down every command. */
+    public static Recipes onDemand(Path folder) {
         var folders = new TreeMap<String, Path>();
         for (Path recipe : list(folder, folder.resolve(OFFLINE))) {
             var other = folders.put(recipe.getFileName().toString(), recipe);
@@ -53,13 +62,7 @@ public final class Recipes {
                 throw new Problem(other + " and " + recipe + " have the same name", "Rename one of them.");
             }
         }
-        var files = new TreeMap<String, Yaml>();
-        folders.forEach((name, recipe) -> files.put(name, Yaml.read(recipe.resolve(FILE))));
-        var read = new TreeMap<String, Recipe>();
-        for (String name : files.keySet()) {
-            read(name, folders, files, read, new LinkedHashSet<>());
-        }
-        return new Recipes(read);
+        return new Recipes(folders);
     }
 
     private static List<Path> list(Path folder, Path offline) {
@@ -78,26 +81,31 @@ public final class Recipes {
 
     /** Every recipe's name, sorted. */
     public List<String> names() {
-        return List.copyOf(recipes.keySet());
+        return List.copyOf(folders.keySet());
     }
 
-    public Recipe get(String name) {
-        Recipe recipe = recipes.get(name);
-        if (recipe == null) {
-            throw new Problem("unknown image '" + name + "'", Nearest.remedy(name, recipes.keySet()));
+    public synchronized Recipe get(String name) {
+        if (!folders.containsKey(name)) {
+            throw new Problem("unknown image '" + name + "'", Nearest.remedy(name, folders.keySet()));
         }
-        return recipe;
+        return read(name, new LinkedHashSet<>());
+    }
+
+    private synchronized Yaml file(String name) {
+        return files.computeIfAbsent(name, any -> Yaml.read(folders.get(name).resolve(FILE)));
     }
 
     /** The one whose image can take the place of an upstream one, or that is named without a tag, as {@code aeterna-chaos/NAME}. */
     public Optional<Recipe> replacing(String reference) {
-        return recipes.values().stream()
-                .filter(recipe -> reference.equals(Recipe.REPOSITORY + "/" + recipe.name())
-                        || recipe.real()
+        return names().stream()
+                .filter(name -> reference.equals(Recipe.REPOSITORY + "/" + name)
+                        || file(name)
+                                .textAt("real")
                                 .filter(real ->
                                         ImageReference.normalized(real).equals(ImageReference.normalized(reference)))
                                 .isPresent())
-                .findFirst();
+                .findFirst()
+                .map(this::get);
     }
 
     /** The named recipes and their bases, in dependency order. */
@@ -111,16 +119,11 @@ public final class Recipes {
         return List.copyOf(ordered.values());
     }
 
-    private static Recipe read(
-            String name,
-            Map<String, Path> folders,
-            Map<String, Yaml> files,
-            Map<String, Recipe> read,
-            Set<String> reading) {
+    private Recipe read(String name, Set<String> reading) {
         if (read.containsKey(name)) {
             return read.get(name);
         }
-        Yaml file = files.get(name)
+        Yaml file = file(name)
                 .only(Set.of(
                         "about",
                         "real",
@@ -140,11 +143,11 @@ public final class Recipes {
                         "the image is its own base image, through " + String.join(", ", reading),
                         "Give one of these images a different base image.");
             }
-            if (!files.containsKey(value.text())) {
+            if (!folders.containsKey(value.text())) {
                 throw value.problem(
-                        "unknown base image '" + value.text() + "'", Nearest.remedy(value.text(), files.keySet()));
+                        "unknown base image '" + value.text() + "'", Nearest.remedy(value.text(), folders.keySet()));
             }
-            return read(value.text(), folders, files, read, reading);
+            return read(value.text(), reading);
         });
         Recipe recipe = parse(name, folders.get(name), file, from);
         read.put(name, recipe);

@@ -69,7 +69,14 @@ class DoctorTest {
         assertThat(fixes())
                 .containsExactly(
                         new AutoFix.Packages(List.of(
-                                "maven", "golang-go", "docker.io", "containerd", "runc", "iptables", "debootstrap")),
+                                "maven",
+                                "golang-go",
+                                "docker.io",
+                                "containerd",
+                                "runc",
+                                "iptables",
+                                "debootstrap",
+                                "mmdebstrap")),
                         new AutoFix.Toolchain(),
                         new AutoFix.StartEngine());
     }

@@ -22,6 +22,9 @@ final class CondaChannel implements AutoCloseable {
     /** How many of the next requests fail. */
     final AtomicInteger failures = new AtomicInteger();
 
+    /** Whether the connection ends before the last byte. */
+    volatile boolean truncates;
+
     CondaChannel(String... names) throws IOException {
         this.names = List.of(names);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -31,7 +34,7 @@ final class CondaChannel implements AutoCloseable {
             exchange.sendResponseHeaders(there ? OK : NOT_FOUND, there ? asked.length() : -1);
             try (var body = exchange.getResponseBody()) {
                 if (there) {
-                    body.write(asked.getBytes(StandardCharsets.UTF_8));
+                    body.write(asked.getBytes(StandardCharsets.UTF_8), 0, asked.length() - (truncates ? 1 : 0));
                 }
             }
         });

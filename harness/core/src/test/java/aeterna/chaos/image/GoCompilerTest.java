@@ -99,6 +99,14 @@ class GoCompilerTest {
     }
 
     @Test
+    void aTruncatedPackageIsNotCached() throws IOException {
+        try (var channel = new CondaChannel("one")) {
+            channel.truncates = true;
+            assertThat(compile(channel, channel.packages())).isDirectoryNotContaining("glob:**.conda");
+        }
+    }
+
+    @Test
     void aPackageNeedsNoGoUntilItsSourcesChange() throws IOException {
         var copy = temporary.resolve("images/netops");
         FileUtils.copyDirectory(Path.of("images/netops").toFile(), copy.toFile());

@@ -121,6 +121,27 @@ class ImagesTest {
     }
 
     @Test
+    void upcomingImagesJoinABuildButDoNotCauseOne() {
+        var images = images(ImageMode.OFFLINE);
+        Runnable base = () -> images.ensure(List.of("base"), progress);
+        images.buildingAlso(List.of("server"), base);
+        assertThat(engine.remove(images.recipes().get("server").tag())).isTrue();
+        images.buildingAlso(List.of("server"), base);
+        assertThat(images.have(List.of("server"))).isEmpty();
+    }
+
+    @Test
+    void aDebianHostPrefersMmdebstrap() {
+        programs.installed(DebianBase.MERGED_USR + "/essential00.sh", "apt-get")
+                .prints("apt-get indextargets", "http://mirror.example/debian/");
+        images(ImageMode.OFFLINE).ensure(List.of("base"), progress);
+        assertThat(programs.commands("unshare --mount mmdebstrap --hook-dir"))
+                .singleElement()
+                .asString()
+                .endsWith("http://mirror.example/debian/");
+    }
+
+    @Test
     void aPartOfThisProgramComesWithItsLibraries() throws IOException {
         RecipeFolder.plain(
                 recipes,
@@ -256,13 +277,15 @@ class ImagesTest {
         var problem = catchThrowableOfType(
                 Problem.class, () -> images(ImageMode.OFFLINE).ensure(List.of("server"), progress));
         assertThat(problem)
-                .hasMessageContaining("image server: compiling big failed: 'go' exited with code 1")
+                .hasMessageContaining("image server: fetching the Go modules of big failed: 'go' exited with code 1")
                 .hasMessageContaining("    line 2\n");
         assertThat(problem.remedy())
                 .contains("registry seems to be unreachable")
-                .contains("server-big.log");
-        assertThat(temporary.resolve("cache/log/server-big.log")).content().contains("line 1", "$ go list");
-        assertThat(progress.lines()).anyMatch(line -> line.startsWith("failed image server: compiling big"));
+                .contains("server-big-modules.log");
+        assertThat(temporary.resolve("cache/log/server-big-modules.log"))
+                .content()
+                .contains("line 1", "$ go list");
+        assertThat(progress.lines()).anyMatch(line -> line.startsWith("failed image server: fetching"));
     }
 
     @Test

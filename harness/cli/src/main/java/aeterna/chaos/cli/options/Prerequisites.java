@@ -73,7 +73,7 @@ public final class Prerequisites {
         return new Doctor(
                 host,
                 toolchain(cliContext),
-                Recipes.read(cliContext.home().resolve("images")),
+                Recipes.onDemand(cliContext.home().resolve("images")),
                 ports(cliContext),
                 () -> ImageNeeds.unbuilt(cliContext.home(), cliContext.programs(), cliContext.environment()));
     }

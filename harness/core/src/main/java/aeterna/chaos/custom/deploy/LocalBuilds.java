@@ -94,12 +94,13 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
                 .toList()));
         var byReference = new TreeMap<String, Image>();
         local.forEach(reference -> byReference.put(reference, new Image(reference, Image.Flavour.REAL, reference)));
-        recipes.forEach((reference, recipe) -> byReference.put(
-                reference, images.ensure(List.of(recipe), progress).get(recipe)));
         named.forEach((written, reference) -> {
             resolver.obtain(reference, false, progress);
             byReference.put(written, new Image(written, Image.Flavour.REAL, reference));
         });
+        // Last, because a build can take minutes.
+        recipes.forEach((reference, recipe) -> byReference.put(
+                reference, images.ensure(List.of(recipe), progress).get(recipe)));
         return resolver.resolve(byReference);
     }
 
