@@ -164,7 +164,7 @@ final class StackDeployer {
         try (var step = progress.begin("stack: installing operators", Duration.ofSeconds(20))) {
             for (var i = 0; i < operators.size(); i++) {
                 step.at(i, operators.size(), "operator " + (i + 1) + " of " + operators.size());
-                cluster.apply(operators.get(i));
+                new OperatorInstaller(cluster).apply(operators.get(i));
             }
         }
     }

@@ -167,6 +167,10 @@ public record IssueList(ExpectedIssues known, List<Issue> found, List<Workaround
         stack.having(HasIssues.class).forEach(component -> issues.addAll(component.flaws()));
         for (var component : stack.having(HasSteadyChecks.class)) {
             for (var check : component.usable(stack.profile())) {
+                if (!stack.known().has(Issue.Kind.UNSTEADY, check.toString())) {
+                    // The deployment has just waited for this check to pass.
+                    continue;
+                }
                 var look = SteadyChecks.look(check);
                 if (!look.steady()) {
                     issues.add(new Issue(Issue.Kind.UNSTEADY, check.toString(), look.seen()));
