@@ -131,6 +131,17 @@ class LauncherTest {
     }
 
     @Test
+    void theBenchmarksAreCompiledOnDemand() throws Exception {
+        var project = made("with benchmarks");
+        var source = Files.createDirectories(project.resolve("harness/bench/src/main/java"));
+        Files.writeString(source.resolve("Bench.java"), "class Bench {}");
+        assertThat(run(project, Map.of(), "run")).contains("-Dchaos.launched=").doesNotContain("bench.jar");
+        assertThat(project.resolve("target/launch/classes/Bench.class")).doesNotExist();
+        assertThat(run(project, Map.of(), "help", "bench")).contains("bench.jar");
+        assertThat(project.resolve("target/launch/bench-classes/Bench.class")).exists();
+    }
+
+    @Test
     void theServiceFilesOfAllModulesAreKept() throws Exception {
         run(Map.of(), "list");
         assertThat(checkout.resolve("target/launch/classes/META-INF/services/Service"))

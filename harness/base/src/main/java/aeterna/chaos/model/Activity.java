@@ -2,6 +2,7 @@ package aeterna.chaos.model;
 
 /** What a run spends its time on, in order. Histories and {@code summary.json} store these by name. */
 public enum Activity {
+    START("installation, compilation and start"),
     TESTBED("testbed"),
     IMAGES("images"),
     DEPLOY("deployment until steady state"),

@@ -50,6 +50,16 @@ final class LauncherCommands {
     @ForMaintainers
     static final class PackageCommand extends MavenCommand {}
 
+    /** Stands in for the benchmarks until the launcher has compiled them. */
+    @Command(name = "bench", description = "Benchmark the harness.")
+    @ForMaintainers
+    static final class UncompiledBenchCommand implements Runnable {
+        @Override
+        public void run() {
+            throw new Problem("the benchmarks are not on the class path", "Run `./chaos bench`.");
+        }
+    }
+
     @Command(name = "version", description = "Print the version, and the commit if it is known.")
     static final class VersionCommand implements Runnable {
         @Override

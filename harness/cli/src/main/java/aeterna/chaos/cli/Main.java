@@ -43,9 +43,13 @@ public final class Main {
         System.exit(memory.exitCode(new Main(cliContext.console(), asked(cliContext, arguments)).run(arguments)));
     }
 
-    /** Creates only the audit command for an audit. Creating all commands would add a tenth to its run time. */
+    /** Creating all commands takes a noticeable time, so the two most common ones are created alone. */
     private static List<Object> asked(CliContext cliContext, String... arguments) {
-        return arguments.length > 0 && arguments[0].equals("audit") ? List.of(audit(cliContext)) : commands(cliContext);
+        return switch (arguments.length > 0 ? arguments[0] : "") {
+            case "audit" -> List.of(audit(cliContext));
+            case "run" -> List.of(new RunCommand(cliContext));
+            default -> commands(cliContext);
+        };
     }
 
     private static CommandLine audit(CliContext cliContext) {
@@ -77,6 +81,11 @@ public final class Main {
                 new LauncherCommands.TestCommand(),
                 new LauncherCommands.PackageCommand()));
         ServiceLoader.load(CommandProvider.class).forEach(provider -> commands.addAll(provider.commands(cliContext)));
+        if (commands.stream()
+                .noneMatch(command -> command instanceof CommandLine line
+                        && line.getCommandName().equals("bench"))) {
+            commands.add(new LauncherCommands.UncompiledBenchCommand());
+        }
         commands.addAll(List.of(new HelpCommand(), new LauncherCommands.VersionCommand()));
         return commands;
     }

@@ -14,6 +14,7 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.workload.RunLedger;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -46,6 +47,9 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
         this.progress = progress;
         var harness = Harness.of(request, programs, environment);
         setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, output);
+        Optional.ofNullable(Long.getLong("chaos.launched"))
+                .map(Instant::ofEpochSecond)
+                .ifPresent(setup.times()::launchedAt);
         this.output = line -> output.accept(setup.mask().of(line));
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,6 +22,13 @@ public final class PreparationTimes {
     public PreparationTimes(Clock clock) {
         this.clock = clock;
         since = clock.nanos();
+    }
+
+    /** Adds the time from the start of the launcher until these measurements began. Call it before the first {@link #begin}. */
+    public synchronized void launchedAt(Instant launch) {
+        var before = Duration.between(launch, clock.wallTime()).minus(clock.since(since));
+        // The wall clock may have been set back.
+        spent.put(Activity.START, before.isNegative() ? Duration.ZERO : before);
     }
 
     public synchronized void begin(Activity next) {

@@ -21,6 +21,7 @@ class PreparationTimesTest {
         var path = folder.resolve("history.jsonl");
         try (var file = HistoryFile.open(path, times::take)) {
             time.pass(Duration.ofSeconds(2));
+            times.launchedAt(time.wallTime().minusSeconds(62));
             times.begin(Activity.IMAGES);
             time.pass(Duration.ofSeconds(30));
             times.begin(Activity.TESTBED);
@@ -37,6 +38,6 @@ class PreparationTimesTest {
                 .map(history -> history.all(RunEvent.Prepared.class)
                         .map(spent -> spent.activity() + " " + spent.took().toSeconds())
                         .toList())
-                .containsExactly(List.of("TESTBED 7", "IMAGES 30"), List.of(), List.of("REPAIR 4"));
+                .containsExactly(List.of("START 60", "TESTBED 7", "IMAGES 30"), List.of(), List.of("REPAIR 4"));
     }
 }
