@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.image.Recipes;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.process.Programs;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,5 +99,15 @@ class FirstRunBenchTest {
                         new PrintStream(out, true, StandardCharsets.UTF_8))
                 .run(Invocation.of("./chaos", "run"), folder);
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("72.0  image node: compiling etcd\n");
+    }
+
+    @Test
+    void aFreshCheckoutSharesNoImageWithItsOrigin(@TempDir Path directory) throws IOException {
+        FileUtils.copyDirectory(
+                Path.of("images").toFile(), directory.resolve("images").toFile());
+        new FreshCheckout(directory, "unique").makeImagesUnique();
+        var recipes = Recipes.read(directory.resolve("images"));
+        assertThat(recipes.names()).allMatch(name -> recipes.get(name).tag().contains("unique-"));
+        assertThat(recipes.get("postgresql").tag()).contains(":15-unique-");
     }
 }

@@ -1,6 +1,7 @@
 package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.FirstRunBench;
+import aeterna.chaos.bench.FreshCheckout;
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Recipe;
@@ -20,12 +21,13 @@ import picocli.CommandLine.Parameters;
         description = "Measure each step to the first verdict on a machine without images or caches.",
         footer = {
             "",
-            "Removes the images that this checkout has built, so no testbed may be using them. Uses empty caches in a temporary"
-                    + " directory (5 GB). Afterwards it removes its testbed and that directory, and keeps the new images."
-                    + " Compiling ./chaos is not measured. Raw results go to reports/bench/.",
+            "Uses empty caches in a temporary directory (5 GB), and removes it and the testbed afterwards."
+                    + " Raw results go to reports/bench/.",
+            "Without --revision, it first removes the images that this checkout has built, and does not measure compiling ./chaos.",
             "Exit code: that of the run."
         })
 @Example(does = "Measure the smoke group", with = "smoke")
+@Example(does = "Measure a new clone, and keep the existing images", with = "--revision HEAD")
 final class BenchFirstRunCommand extends Benchmark {
     private static final String TESTBED = "first-run";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -40,23 +42,67 @@ final class BenchFirstRunCommand extends Benchmark {
     @Option(names = "--with-images", description = "Keep the existing images, and measure with them.")
     private boolean withImages;
 
+    @Option(names = "--stack", paramLabel = "FILE", description = "The stack file (default: the built-in stack).")
+    private Path stack;
+
+    @Option(
+            names = "--revision",
+            paramLabel = "COMMIT",
+            description =
+                    "Measure a new clone of this commit, including its compilation. Existing images are neither used nor removed.")
+    private String revision;
+
     @Override
     public Integer call() {
-        var home = cliContext().home();
-        var caches = home.resolve(Path.of("target", "first-run"));
-        if (!withImages) {
-            removeImages();
+        if (withImages && revision != null) {
+            throw new Problem("--revision builds its own images", "Remove --with-images or --revision.");
         }
-        var chaos = inEmptyCaches(Invocation.of(cliContext().launcher().toString()), caches);
+        var caches = cliContext().home().toAbsolutePath().resolve(Path.of("target", "first-run"));
+        // An interrupted measurement leaves warm caches.
+        remove(caches);
         try {
-            return new FirstRunBench(programs(), clock(), out())
-                    .run(chaos.and(List.of("run", scenario, "--verbose", "--name", TESTBED)), results());
+            if (revision != null) {
+                return measureClone(caches);
+            }
+            if (!withImages) {
+                removeImages();
+            }
+            return measure(inEmptyCaches(Invocation.of(cliContext().launcher().toString()), caches));
+        } finally {
+            remove(caches);
+        }
+    }
+
+    private int measureClone(Path caches) {
+        var clone = FreshCheckout.of(cliContext().home(), revision, caches.resolve("checkout"), programs());
+        // Maven runs in the clone, and splits this variable at spaces.
+        var maven = cliContext().environment().getOrDefault("MAVEN_OPTS", "") + " -Dmaven.repo.local=target/repository";
+        try {
+            return measure(inEmptyCaches(
+                            Invocation.of(clone.directory().resolve("chaos").toString()), caches)
+                    .with("MAVEN_OPTS", maven));
+        } finally {
+            var built = clone.images(programs());
+            if (!built.isEmpty()) {
+                must(Invocation.of("docker", "image", "rm").and(built), "the benchmark's images could not be removed");
+            }
+        }
+    }
+
+    private int measure(Invocation chaos) {
+        var run = chaos.and(List.of("run", scenario, "--verbose", "--name", TESTBED))
+                .and(stack == null ? List.of() : List.of("--stack", stack.toString()));
+        try {
+            return new FirstRunBench(programs(), clock(), out()).run(run, results());
         } finally {
             must(chaos.and(List.of("down", "--name", TESTBED)), "the benchmark's testbed could not be removed");
-            must(
-                    Invocation.of("rm", "-rf", "--one-file-system", caches.toString()),
-                    "the benchmark's caches could not be removed");
         }
+    }
+
+    private void remove(Path caches) {
+        must(
+                Invocation.of("rm", "-rf", "--one-file-system", caches.toString()),
+                "the benchmark's caches could not be removed");
     }
 
     private static Invocation inEmptyCaches(Invocation chaos, Path caches) {
