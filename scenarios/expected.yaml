@@ -26,6 +26,10 @@ EveryFault.control-plane-outage:
   any:
     k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream k3s bypass the API server's port and would mark every worker NotReady"
     k3s-offline: HELD
+EveryFault.stop-kubelet:
+  any:
+    k3s: "NOT APPLICABLE (not-applicable): upstream k3s runs the kubelet in one process with its other components. --image-source local-node separates them"
+    k3s-offline: HELD
 ControlPlaneLossScenario:
   any:
     k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream k3s bypass the API server's port and would mark every worker NotReady"

@@ -1,4 +1,5 @@
 # Changes to a sound web service. Every experiment is HELD, except the release that drops connections.
+# Run it with --image-source local-node, because upstream's k3s cannot stop only its kubelet.
 stack: changes
 deploy: [web, budget.yaml, worker.yaml]
 clients:

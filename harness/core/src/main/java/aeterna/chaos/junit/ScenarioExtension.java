@@ -126,9 +126,12 @@ public final class ScenarioExtension implements ParameterResolver {
 
     /** The plan of the requested stack, before there is a session. */
     static StackPlan plan(RunRequest request) {
+        return harness(request).plan(request.stack());
+    }
+
+    static Harness harness(RunRequest request) {
         var environment = Environment.ofProcess();
-        return Harness.of(request, new SystemPrograms(environment.getOrDefault("PATH", "")), environment)
-                .plan(request.stack());
+        return Harness.of(request, new SystemPrograms(environment.getOrDefault("PATH", "")), environment);
     }
 
     private static OpenSession open(RunRequest request, ExtensionContext context) {

@@ -5,10 +5,12 @@ import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.fault.catalog.ForeignNames;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.model.testbed.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -52,13 +54,43 @@ public record FaultSelection(List<String> names, boolean all) {
         var obstacles = new FaultObstacles(testbed.capabilities());
         refuseOthers(aimed, obstacles, testbed.topology());
         var selected = among(aimed);
+        if (testbed.disposable()) {
+            requireNodes(faults, selected, testbed.capabilities()::contains);
+        }
         return faults.procedure().recordsUnsupported() ? selected : supported(selected, obstacles);
     }
 
+    /**
+     * Refuses a selected fault that the testbed's node image cannot do.
+     *
+     * @param available is asked only about the capabilities that the faults need
+     */
+    public void requireNodes(StackFaults faults, List<AimedFault> selected, Predicate<Capability> available) {
+        if (faults.procedure().recordsUnsupported()) {
+            return;
+        }
+        for (var fault : selected.stream().filter(this::isRequested).toList()) {
+            fault.requires().stream()
+                    .filter(Capability::dependsOnNodeImage)
+                    .filter(available.negate())
+                    .findFirst()
+                    .ifPresent(missing -> {
+                        throw new Problem(
+                                "the fault " + fault.name() + " is not available: it needs " + missing.requirement()
+                                        + ", which upstream's k3s image lacks",
+                                "Use --image-source local-node (Maven: -Dchaos.images=local-node) or --provider kind.");
+                    });
+        }
+    }
+
+    /** To define an experiment is to ask for it. */
+    private boolean isRequested(AimedFault fault) {
+        return !names.isEmpty() || fault.declared();
+    }
+
     private List<AimedFault> supported(List<AimedFault> selected, FaultObstacles obstacles) {
-        // To define an experiment is to ask for it.
         selected.stream()
-                .filter(fault -> !names.isEmpty() || fault.declared())
+                .filter(this::isRequested)
                 .forEach(fault -> obstacles.of(fault).ifPresent(reason -> {
                     throw refusal(fault.name(), reason);
                 }));

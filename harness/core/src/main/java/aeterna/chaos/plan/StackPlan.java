@@ -67,8 +67,8 @@ public interface StackPlan {
     /** Builds or pulls the stack's images, and returns them by name. */
     Map<String, Image> ensureImages(Profile profile, Progress progress);
 
-    /** Whether the stack may use the resource metrics API, as a HorizontalPodAutoscaler does. */
-    boolean needsMetrics(Profile profile);
+    /** The add-ons that the stack may use. */
+    Set<AddOn> addOns(Profile profile);
 
     /** How the stack uses the images from {@link #ensureImages}. */
     default ImageUse imageUse(Map<String, Image> images) {

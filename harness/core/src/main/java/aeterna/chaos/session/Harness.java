@@ -15,7 +15,9 @@ import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.journal.WatcherLog;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.AddOn;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackPlan;
@@ -25,6 +27,7 @@ import aeterna.chaos.session.testbed.ImageOutlook;
 import aeterna.chaos.session.testbed.Leftovers;
 import aeterna.chaos.session.testbed.LocalTestbeds;
 import aeterna.chaos.session.testbed.MetricsAddOn;
+import aeterna.chaos.session.testbed.StorageAddOn;
 import aeterna.chaos.session.testbed.WatcherProcess;
 import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
@@ -133,7 +136,7 @@ public final class Harness {
                 wanted.topology().nodes().size(),
                 reused
                         ? Footprint.NodeKind.RUNNING
-                        : testbeds.imageOutlook(wanted.provider(), false, List.of())
+                        : testbeds.imageOutlook(wanted.provider(), Set.of(), List.of())
                                 .nodeKind(),
                 List.copyOf(byId.values()));
     }
@@ -151,6 +154,20 @@ public final class Harness {
 
     EngineProbe engineProbe() {
         return new EngineProbe(programs, testbeds.images().recipes());
+    }
+
+    /** What the testbed could do after {@code up}. Nothing is pulled, built or created. */
+    public Set<Capability> expectedCapabilities(TestbedRequest request) {
+        return testbeds.expectedCapabilities(request);
+    }
+
+    StorageAddOn storage() {
+        return testbeds.storage();
+    }
+
+    /** See {@link LocalTestbeds#ensureImagesAfter}. */
+    void ensureImagesAfter(Runnable stackImages, String provider, Set<AddOn> addOns, Progress progress) {
+        testbeds.ensureImagesAfter(stackImages, provider, addOns, progress);
     }
 
     public MetricsAddOn metrics() {
@@ -189,7 +206,7 @@ public final class Harness {
     ImageOutlook imageOutlook(String provider, Optional<StackRequest> stack) {
         return testbeds.imageOutlook(
                 provider,
-                stack.map(one -> plan(one).needsMetrics(one.profile())).orElse(true),
+                stack.map(one -> plan(one).addOns(one.profile())).orElse(AddOn.ALL),
                 stack.map(one -> plan(one).expectedImages(one.profile())).orElse(List.of()));
     }
 

@@ -16,6 +16,7 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.observe.StackSecrets;
+import aeterna.chaos.plan.AddOn;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.session.parts.RunConditions;
 import aeterna.chaos.session.testbed.CreatedResources;
@@ -110,19 +111,17 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         }
         // Images come first, because a build starves a starting control plane. On a warm testbed, the images of a
         // partial stack depend on what is deployed already.
-        if (withStack && (created.testbedIsOurs() || wanted.profile().leftOut().isEmpty())) {
-            times.begin(Activity.IMAGES);
+        times.begin(Activity.IMAGES);
+        if (created.testbedIsOurs()) {
+            harness.ensureImagesAfter(
+                    withStack ? this::images : () -> {},
+                    request.provider(),
+                    withStack ? plan.addOns(wanted.profile()) : AddOn.ALL,
+                    progress);
+        } else if (withStack && wanted.profile().leftOut().isEmpty()) {
             images();
-            if (created.testbedIsOurs()) {
-                harness.ensureImages(request.provider(), progress);
-            }
-            times.begin(Activity.TESTBED);
         }
-        if (created.testbedIsOurs() && (!withStack || plan.needsMetrics(wanted.profile()))) {
-            times.begin(Activity.IMAGES);
-            harness.metrics().ensureImage(progress);
-            times.begin(Activity.TESTBED);
-        }
+        times.begin(Activity.TESTBED);
         if (created.testbedIsOurs()) {
             warnOfShortage(harness.footprint(request, withStack ? imagesInPods() : List.of(), false));
         }
@@ -138,7 +137,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             tell.accept(ExistingClusterRun.HOW_TO_END);
         } else if (!withStack) {
             // Anything may be deployed on a bare cluster.
-            harness.metrics().ensureOn(testbed, progress, clock);
+            ensureOn(testbed, AddOn.ALL);
         } else if (!created.testbedIsOurs()) {
             checkRoomOnReuse();
             OtherStacks.notice(
@@ -148,6 +147,15 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
                     .ifPresent(tell);
         }
         return testbed;
+    }
+
+    private void ensureOn(Testbed target, Set<AddOn> addOns) {
+        if (addOns.contains(AddOn.STORAGE)) {
+            harness.storage().ensureOn(target, progress, clock);
+        }
+        if (addOns.contains(AddOn.METRICS)) {
+            harness.metrics().ensureOn(target, progress, clock);
+        }
     }
 
     /** What runs already is missing from the free memory and disk, so only the other images count. */
@@ -240,9 +248,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         if (!other.disposable()) {
             return redeploy(stackOn(other, wanted.profile()));
         }
-        if (plan.needsMetrics(wanted.profile())) {
-            harness.metrics().ensureOn(other, progress, clock);
-        }
+        ensureOn(other, plan.addOns(wanted.profile()));
         var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
         onNodes.beforeDeployment(plan.imageUse(images()), harness::imagesInDocker);
         var stack = redeploy(stackOn(other, wanted.profile()));

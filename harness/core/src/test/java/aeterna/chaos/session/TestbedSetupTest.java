@@ -48,6 +48,7 @@ class TestbedSetupTest {
     @BeforeEach
     void prepare() throws IOException {
         warm.objects.put("APIService/v1beta1.metrics.k8s.io", "{}");
+        warm.objects.put("Deployment/local-path-provisioner", "{}");
         harness = new Harness(HOME, "fake", programs, Map.of("XDG_CACHE_HOME", state.toString()));
         var file = Files.writeString(state.resolve("shop.yaml"), """
             stack: shop

@@ -20,6 +20,7 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.AddOn;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
@@ -192,8 +193,8 @@ public final class AeternaPlan implements StackPlan {
 
     /** Only the API has an autoscaler. */
     @Override
-    public boolean needsMetrics(Profile profile) {
-        return !profile.leftOut().contains(Api.ID);
+    public Set<AddOn> addOns(Profile profile) {
+        return profile.leftOut().contains(Api.ID) ? Set.of(AddOn.STORAGE) : AddOn.ALL;
     }
 
     @Override

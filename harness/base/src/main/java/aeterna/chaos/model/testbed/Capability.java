@@ -37,4 +37,9 @@ public enum Capability {
     public String requirement() {
         return requirement;
     }
+
+    /** Whether only some node images have it. Every testbed has the other capabilities. */
+    public boolean dependsOnNodeImage() {
+        return this == KUBELET || this == API_OUTAGE;
+    }
 }

@@ -11,6 +11,7 @@ import aeterna.chaos.custom.deploy.ManifestPatches;
 import aeterna.chaos.custom.deploy.MetricsUse;
 import aeterna.chaos.custom.deploy.SetupCommand;
 import aeterna.chaos.custom.deploy.SourceFixes;
+import aeterna.chaos.custom.deploy.VolumeUse;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.image.Recipe;
 import aeterna.chaos.manifest.KubeObjects;
@@ -19,6 +20,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.results.Substitutes;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.plan.AddOn;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.plan.StackContents;
@@ -140,8 +142,12 @@ public final class CustomPlan implements StackPlan {
     }
 
     @Override
-    public boolean needsMetrics(Profile profile) {
-        return MetricsUse.isPossible(manifests());
+    public Set<AddOn> addOns(Profile profile) {
+        if (MetricsUse.isPossible(manifests())) {
+            // This includes the stacks whose manifests do not show all that they create.
+            return AddOn.ALL;
+        }
+        return VolumeUse.isPossible(manifests()) ? Set.of(AddOn.STORAGE) : Set.of();
     }
 
     @Override

@@ -57,6 +57,11 @@ public record ImageOutlook(
         return of(node, upstreamImages()) == ImageAvailability.NOWHERE ? NodeKind.OURS : NodeKind.UPSTREAM;
     }
 
+    /** Upstream's node image, if it would be used. */
+    Optional<String> upstreamNode() {
+        return upstream(node).filter(any -> nodeKind() == NodeKind.UPSTREAM);
+    }
+
     /** What a new testbed with that number of nodes would need. The images that Docker has count with their size. */
     public Footprint footprint(int nodes, EngineProbe engine) {
         var availability = upstreamImages();

@@ -1,7 +1,7 @@
 package aeterna.chaos.session.testbed;
 
 import aeterna.chaos.cluster.ManifestTemplates;
-import aeterna.chaos.cluster.Provider;
+import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.KindNodes;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.cluster.docker.testbed.Distribution;
@@ -17,11 +17,14 @@ import aeterna.chaos.journal.Journal;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.journal.WatcherLog;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.AddOn;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -40,9 +43,8 @@ public final class LocalTestbeds {
     /** The images of the helper containers that act on the nodes. */
     private static final List<String> HELPERS = List.of("netops");
 
-    /** The images of the cluster add-ons. */
-    private static final List<String> ADD_ONS =
-            List.of("pause", "coredns", MetricsAddOn.NAME, "local-path", "busybox", "base");
+    /** The images that run in every cluster. */
+    private static final List<String> IN_CLUSTER = List.of("pause", "coredns", "busybox");
 
     private final Path home;
     private final Path state;
@@ -86,16 +88,26 @@ public final class LocalTestbeds {
 
     /** Builds or pulls the images of a provider's testbeds, and its program if it has one. Returns the images by name. */
     public Map<String, Image> ensureImages(String provider, Progress progress) {
+        return ensureImages(provider, Set.of(AddOn.STORAGE), progress);
+    }
+
+    /** Obtains a stack's images first, because a mistake is most likely there. If it builds any, the testbed's share that build. */
+    public void ensureImagesAfter(Runnable stackImages, String provider, Set<AddOn> addOns, Progress progress) {
+        images.buildingAlso(imageNames(provider, addOns), stackImages);
+        ensureImages(provider, addOns, progress);
+    }
+
+    private Map<String, Image> ensureImages(String provider, Set<AddOn> addOns, Progress progress) {
         if (provider.equals(KindNodes.PROVIDER)) {
             kind(progress);
         }
-        return images.ensure(imageNames(provider, false), progress);
+        return images.ensure(imageNames(provider, addOns), progress);
     }
 
     /** Where the images of a provider's testbed and of its stack would come from. Nothing is pulled or built. */
-    public ImageOutlook imageOutlook(String provider, boolean withMetrics, Collection<Image> stack) {
+    public ImageOutlook imageOutlook(String provider, Set<AddOn> addOns, Collection<Image> stack) {
         var wanted = new TreeMap<String, Image>();
-        imageNames(provider, withMetrics)
+        imageNames(provider, addOns)
                 .forEach(name -> wanted.put(
                         name,
                         new Image(
@@ -105,8 +117,14 @@ public final class LocalTestbeds {
         return new ImageOutlook(images, mode, wanted.get(NODES.get(provider)), wanted.values(), stack);
     }
 
+    /** What the testbed could do after {@code up}. Nothing is pulled, built or created. */
+    public Set<Capability> expectedCapabilities(TestbedRequest request) {
+        return provider(Progress.none())
+                .expectedCapabilities(request, imageOutlook(request.provider(), Set.of(), List.of())::upstreamNode);
+    }
+
     /** Finds, creates and removes testbeds of every provider. */
-    public Provider provider(Progress progress) {
+    public DockerProvider provider(Progress progress) {
         var time = Timekeeper.system();
         return new DockerProvider(
                 Stream.of(new K3s(), new Kind(programs, this::kind, state))
@@ -132,34 +150,50 @@ public final class LocalTestbeds {
         if (mode.forImage(node.name()) != ImageMode.OFFLINE) {
             node.real().ifPresent(nodeImages::add);
         }
-        var fingerprint =
-                madeOf(distribution.name()).map(name -> recipes.get(name).tag()).collect(Collectors.joining("\n"))
-                        + addOns().texts();
+        var fingerprint = madeOf(distribution.name(), AddOn.ALL)
+                        .map(name -> recipes.get(name).tag())
+                        .collect(Collectors.joining("\n"))
+                + addOns().texts();
         return new Blueprint(
                 distribution,
                 recipes.get("netops").tag(),
                 () -> images.ensure(HELPERS, progress),
                 nodeImages,
                 fingerprint,
-                () -> materials(node.name(), ensureImages(distribution.name(), progress)),
+                () -> materials(distribution.name(), progress),
                 mode == ImageMode.AUTO
-                        ? Optional.of(new LocalTestbeds(home, ImageMode.LOCAL_NODE, programs, environment)
-                                .blueprint(distribution, progress)
-                                .materials())
+                        ? Optional.of(() -> new LocalTestbeds(home, ImageMode.LOCAL_NODE, programs, environment)
+                                .materials(distribution.name(), progress))
                         : Optional.empty());
     }
 
-    private Blueprint.Materials materials(String node, Map<String, Image> byName) {
-        var inCluster =
-                ADD_ONS.stream().filter(byName::containsKey).map(byName::get).toList();
-        var values = inCluster.stream().collect(Collectors.toMap(image -> "image." + image.name(), Image::reference));
+    /** The volume provisioner is included unless it would have to be built. */
+    private Blueprint.Materials materials(String provider, Progress progress) {
+        var withVolumes = images.missingAfterPull(List.of(AddOn.STORAGE.recipe()), progress)
+                .isEmpty();
+        var included = withVolumes ? Set.of(AddOn.STORAGE) : Set.<AddOn>of();
+        var leftOut = AddOn.ALL.stream()
+                .filter(addOn -> !included.contains(addOn))
+                .map(AddOn::manifest)
+                .toList();
+        var byName = ensureImages(provider, included, progress);
+        var inCluster = inCluster(included).map(byName::get).toList();
         return new Blueprint.Materials(
-                byName.get(node),
+                byName.get(NODES.get(provider)),
                 byName.get("registry"),
                 byName.get("pause"),
                 inCluster,
-                addOns().filled(file -> !file.equals(MetricsAddOn.MANIFEST), values),
+                addOns().filled(file -> !leftOut.contains(file), templateValues(inCluster)),
+                withVolumes,
                 images.file(byName.get("netops"), "/aeterna-chaos-netops"));
+    }
+
+    static Map<String, String> templateValues(Collection<Image> images) {
+        return images.stream().collect(Collectors.toMap(image -> "image." + image.name(), Image::reference));
+    }
+
+    public StorageAddOn storage() {
+        return new StorageAddOn(addOns(), images::ensure);
     }
 
     public MetricsAddOn metrics() {
@@ -172,13 +206,20 @@ public final class LocalTestbeds {
         return new ManifestTemplates(home.resolve("kind-config/addons"));
     }
 
-    private static Stream<String> madeOf(String provider) {
-        return Stream.concat(Stream.of(NODES.get(provider), "registry"), ADD_ONS.stream());
+    private static Stream<String> inCluster(Set<AddOn> addOns) {
+        var names = new ArrayList<>(IN_CLUSTER);
+        addOns.stream().sorted().map(AddOn::recipe).forEach(names::add);
+        if (addOns.contains(AddOn.STORAGE)) {
+            names.add(StorageAddOn.HELPER);
+        }
+        return names.stream();
     }
 
-    private static List<String> imageNames(String provider, boolean withMetrics) {
-        return Stream.concat(HELPERS.stream(), madeOf(provider))
-                .filter(name -> withMetrics || !name.equals(MetricsAddOn.NAME))
-                .toList();
+    private static Stream<String> madeOf(String provider, Set<AddOn> addOns) {
+        return Stream.concat(Stream.of(NODES.get(provider), "registry"), inCluster(addOns));
+    }
+
+    private static List<String> imageNames(String provider, Set<AddOn> addOns) {
+        return Stream.concat(HELPERS.stream(), madeOf(provider, addOns)).toList();
     }
 }

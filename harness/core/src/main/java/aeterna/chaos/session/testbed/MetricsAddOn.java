@@ -7,6 +7,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.AddOn;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +22,7 @@ import java.util.stream.Collectors;
  * @param source builds or pulls the image
  */
 public record MetricsAddOn(ManifestTemplates addOns, Function<Progress, Image> source) {
-    static final String NAME = "metrics-server";
-    static final String MANIFEST = NAME + ".yaml";
+    static final String NAME = AddOn.METRICS.recipe();
 
     /** The last object of the manifest, so the others exist if it does. */
     private static final ObjectId API =
@@ -45,7 +45,7 @@ public record MetricsAddOn(ManifestTemplates addOns, Function<Progress, Image> s
         }
         var image = ensureImage(progress);
         testbed.provide(List.of(image), progress);
-        var manifests = addOns.filled(MANIFEST::equals, Map.of("image." + NAME, image.reference()));
+        var manifests = addOns.filled(AddOn.METRICS.manifest()::equals, Map.of("image." + NAME, image.reference()));
         try (var step = progress.begin("testbed " + testbed.name() + ": " + NAME, USUAL)) {
             manifests.forEach(cluster::apply);
             if (time.eventually(LIMIT, INTERVAL, cluster::unavailableApis, apis -> !apis.contains(API.name()))

@@ -62,7 +62,7 @@ class KindTest {
 
     private void make(Image.Flavour flavour) {
         var node = new Image("kind-node", flavour, "nodes:1");
-        var materials = new Blueprint.Materials(node, node, node, List.of(), List.of(), Path.of("netops"));
+        var materials = new Blueprint.Materials(node, node, node, List.of(), List.of(), true, Path.of("netops"));
         var addresses = new Addresses("172.28.3", EngineAddress.of(programs, Map.of("DOCKER_HOST", "tcp://far:1")));
         new Kind(programs, shown -> Path.of("kind"), state)
                 .starts(materials, new NodeContainer(request, addresses, Map.of(), 6443, "/volumes/shared"), progress)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.k3s.K3s;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fakes.AddressedTestbed;
 import aeterna.chaos.fakes.FakeTime;
@@ -198,5 +199,17 @@ class CustomFaultsTest {
                 .contains("pod-packet-loss[app]")
                 .doesNotContain("repeatedly[app]");
         assertThatThrownBy(() -> named("repeatedly").on(existing, testbed)).hasMessageContaining("on a testbed");
+    }
+
+    @Test
+    void aFaultThatUpstreamsNodeCannotDoIsRefusedOnlyIfItWasAskedFor() {
+        var selection = named("control-plane-outage");
+        var planned = selection.planned(faults, testbed.topology());
+        var upstream = new K3s().capabilities(false);
+        selection.requireNodes(faults, planned, new K3s().capabilities(true)::contains);
+        DEFAULT.requireNodes(faults, planned, upstream::contains);
+        assertThatThrownBy(() -> selection.requireNodes(faults, planned, upstream::contains))
+                .isInstanceOfSatisfying(
+                        Problem.class, refusal -> assertThat(refusal.remedy()).contains("--image-source local-node"));
     }
 }

@@ -37,10 +37,17 @@ public record Blueprint(
      * @param sandbox the pause image
      * @param inCluster the add-ons' images, {@code sandbox} among them
      * @param addOns manifests of CoreDNS and storage, rendered
+     * @param withVolumes whether the add-ons include the volume provisioner
      * @param netops the program that mounts the volumes in each node
      */
     public record Materials(
-            Image node, Image registry, Image sandbox, List<Image> inCluster, List<String> addOns, Path netops) {
+            Image node,
+            Image registry,
+            Image sandbox,
+            List<Image> inCluster,
+            List<String> addOns,
+            boolean withVolumes,
+            Path netops) {
         /** Where each node has its copy of netops. The storage provisioner's scripts use this path too. */
         public static final String NETOPS_IN_NODE = "/netops";
 

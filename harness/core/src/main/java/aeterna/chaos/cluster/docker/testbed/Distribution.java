@@ -2,7 +2,10 @@ package aeterna.chaos.cluster.docker.testbed;
 
 import aeterna.chaos.cluster.docker.NodeContainer;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.testbed.Capability;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** The distribution-specific parts of running Kubernetes nodes as containers. */
 public interface Distribution {
@@ -24,6 +27,28 @@ public interface Distribution {
     /** Whether the kubelet has its own process. */
     default boolean separateKubelet(boolean substituteNodes) {
         return true;
+    }
+
+    /** What a testbed with such nodes can do. */
+    default Set<Capability> capabilities(boolean substituteNodes) {
+        var capabilities = EnumSet.of(
+                Capability.MACHINE_POWER,
+                Capability.MACHINE_FREEZE,
+                Capability.MACHINE_NETWORK,
+                Capability.POD_PROCESSES,
+                Capability.POD_KILL,
+                Capability.POD_NETWORK,
+                Capability.TRAFFIC,
+                Capability.STRAIN,
+                Capability.CHANGES,
+                Capability.VOLUMES);
+        if (controllersUseApiPort(substituteNodes)) {
+            capabilities.add(Capability.API_OUTAGE);
+        }
+        if (separateKubelet(substituteNodes)) {
+            capabilities.add(Capability.KUBELET);
+        }
+        return capabilities;
     }
 
     /** The administrator's kubeconfig in the control plane's container. */

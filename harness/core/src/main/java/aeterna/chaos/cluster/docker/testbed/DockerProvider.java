@@ -26,6 +26,7 @@ import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.model.testbed.Machine;
 import aeterna.chaos.time.Timekeeper;
 import com.github.dockerjava.api.model.Container;
@@ -35,8 +36,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Provides testbeds whose nodes are Docker containers.
@@ -174,9 +177,32 @@ public final class DockerProvider implements Provider {
         } else if (!engine.networks(request.name()).isEmpty()) {
             down(request.name());
         }
-        var fallback = new NodeFallback(blueprint(request.provider()), progress);
+        var fallback = fallback(request, progress);
         return FreePorts.retrying(
                 progress, () -> fallback.make((materials, starting) -> make(request, materials, starting, progress)));
+    }
+
+    private NodeFallback fallback(TestbedRequest request, Progress progress) {
+        var blueprint = blueprint(request.provider());
+        return new NodeFallback(
+                blueprint, new NodeImageResults(state.resolve("self-tests"), blueprint.netops()), progress);
+    }
+
+    /**
+     * What the testbed could do after {@link #up}.
+     *
+     * @param upstreamNode upstream's node image, if it is available and allowed
+     */
+    public Set<Capability> expectedCapabilities(TestbedRequest request, Supplier<Optional<String>> upstreamNode) {
+        var there = engine.containers(request.name());
+        boolean substituteNodes = controlPlane(there)
+                .filter(server -> whyNotReusable(request, there).isEmpty())
+                .map(server -> server.getLabels().containsKey(Labels.RECIPE))
+                .orElseGet(() -> upstreamNode
+                        .get()
+                        .map(fallback(request, Progress.none())::skips)
+                        .orElse(true));
+        return blueprint(request.provider()).distribution().capabilities(substituteNodes);
     }
 
     private Optional<String> whyNotReusable(TestbedRequest request, List<Container> there) {
@@ -249,6 +275,9 @@ public final class DockerProvider implements Provider {
                     blueprint.distribution(),
                     materials,
                     digest,
+                    !fallback(request, progress)
+                            .results()
+                            .passed(materials.node().reference()),
                     new KernelLimits(netops::run),
                     state.resolve(request.name() + "-support.zip"));
             return new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()))

@@ -30,7 +30,6 @@ import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.time.Clock;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -124,24 +123,7 @@ record DockerTestbed(
 
     @Override
     public Set<Capability> capabilities() {
-        var capabilities = EnumSet.of(
-                Capability.MACHINE_POWER,
-                Capability.MACHINE_FREEZE,
-                Capability.MACHINE_NETWORK,
-                Capability.POD_PROCESSES,
-                Capability.POD_KILL,
-                Capability.POD_NETWORK,
-                Capability.TRAFFIC,
-                Capability.STRAIN,
-                Capability.CHANGES,
-                Capability.VOLUMES);
-        if (distribution.controllersUseApiPort(substituteNodes())) {
-            capabilities.add(Capability.API_OUTAGE);
-        }
-        if (distribution.separateKubelet(substituteNodes())) {
-            capabilities.add(Capability.KUBELET);
-        }
-        return capabilities;
+        return distribution.capabilities(substituteNodes);
     }
 
     @Override

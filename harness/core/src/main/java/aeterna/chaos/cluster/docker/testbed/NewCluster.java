@@ -23,15 +23,15 @@ record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progr
 
     private static final Duration ADD_ONS = Duration.ofMinutes(6);
 
-    void prepare(TestbedRequest request) {
+    /** @param newImage whether the node image has yet to pass a self-test on this machine */
+    void prepare(TestbedRequest request, boolean newImage) {
         materials.addOns().forEach(testbed.cluster()::apply);
         new EffectiveNodeTimers(testbed.cluster()).note(request.timers());
         awaitNodes();
         awaitAddOns();
-        testbed.topology().nodes().stream()
-                .filter(node -> node.role() == Node.NodeRole.WORKER)
-                .findFirst()
-                .ifPresent(this::selfTest);
+        selfTest(newImage);
+        // The node that was powered off may have run an add-on.
+        awaitAddOns();
     }
 
     private void awaitNodes() {
@@ -66,7 +66,7 @@ record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progr
     }
 
     private void awaitAddOns() {
-        var step = progress.begin("testbed " + testbed.name() + ": DNS, storage", USUAL_ADD_ONS);
+        var step = progress.begin("testbed " + testbed.name() + ": add-ons", USUAL_ADD_ONS);
         var running = time.eventually(ADD_ONS, () -> {
             var pods = testbed.cluster().pods();
             step.at(pods.stream().filter(PodStatus::ready).count(), pods.size(), "");
@@ -90,15 +90,14 @@ record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progr
         step.close();
     }
 
-    private void selfTest(Node worker) {
+    private void selfTest(boolean newImage) {
         var busybox = materials.inCluster().stream()
                 .filter(image -> image.name().equals("busybox"))
                 .findFirst()
                 .orElseThrow();
         var step = progress.begin("testbed " + testbed.name() + ": self-test", USUAL_SELF_TEST);
         try {
-            new TestbedSelfTest(testbed.cluster(), testbed.machines(), testbed.disks(), time)
-                    .run(testbed.topology().controlPlane().name(), worker.name(), busybox.reference());
+            TestbedSelfTest.of(testbed, busybox, time).ifPresent(test -> test.run(materials.withVolumes(), newImage));
             step.close();
         } catch (Problem failed) {
             step.failed("see below");

@@ -47,6 +47,8 @@ public final class NewTestbed {
     /** A container is created in a second or two; what takes longer is stuck in the engine. */
     private static final Duration LAST_START = Duration.ofSeconds(10);
 
+    private static final Duration SLOW = Duration.ofMinutes(2);
+
     /** Tried in order. Docker may give all of 172.28.0.0/16 to one network, but none of the other two ranges. */
     private static final List<String> SUBNETS = Stream.of("172.28.", "172.16.", "10.197.")
             .flatMap(range -> IntStream.range(0, 16).mapToObj(third -> range + third))
@@ -56,12 +58,14 @@ public final class NewTestbed {
      * The inputs for a new testbed.
      *
      * @param digest the request's digest, which decides later reuse
+     * @param newImage whether the node image has yet to pass a self-test on this machine
      */
     record TestbedParts(
             DockerEngine engine,
             Distribution distribution,
             Blueprint.Materials materials,
             String digest,
+            boolean newImage,
             KernelLimits kernelLimits,
             Path supportBundle) {}
 
@@ -95,6 +99,7 @@ public final class NewTestbed {
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         boolean made = false;
         var bundle = new SupportBundle();
+        var advice = time.every(SLOW, SLOW, this::adviseOnDelay);
         try {
             start(startingNodes);
             try (var testbed = find.get()) {
@@ -108,10 +113,18 @@ public final class NewTestbed {
         } catch (Problem failed) {
             throw withBundle(failed, bundle);
         } finally {
+            advice.close();
             if (forget(onInterrupt) && !made) {
                 removeIncomplete();
             }
         }
+    }
+
+    /** The timeouts allow for a very slow host, so a user whose nodes hang is told sooner what to do. */
+    private void adviseOnDelay() {
+        progress.report(
+                "testbed " + request.name() + " is taking long to start. If the machine is busy, stop other programs."
+                        + SupportBundle.alternativeTo(parts.materials().node()));
     }
 
     private Problem withBundle(Problem failed, SupportBundle bundle) {
@@ -336,7 +349,7 @@ public final class NewTestbed {
 
     private void finish(Testbed testbed, SupportBundle bundle) {
         try {
-            new NewCluster(testbed, parts.materials(), progress, time).prepare(request);
+            new NewCluster(testbed, parts.materials(), progress, time).prepare(request, parts.newImage());
         } catch (Problem failed) {
             bundle.addCluster(testbed.cluster());
             throw failed;

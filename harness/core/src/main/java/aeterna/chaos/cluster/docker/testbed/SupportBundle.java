@@ -48,11 +48,15 @@ final class SupportBundle {
     /** Writes the bundle. The returned problem names it and, for upstream's node image, the alternative. */
     Problem attachTo(Problem failed, Image node, Path zip) {
         add("problem.txt", () -> failed.getMessage() + "\nnode image: " + node.reference() + "\n");
-        var alternative = node.flavour() == Image.Flavour.REAL
+        return new Problem(failed.getMessage(), failed.remedy() + alternativeTo(node) + " " + write(zip), failed);
+    }
+
+    /** A sentence with a leading space; empty for this project's node image. */
+    static String alternativeTo(Image node) {
+        return node.flavour() == Image.Flavour.REAL
                 ? " To use this project's node image instead of " + node.reference()
                         + ", repeat the command with `--image-source local-node` (Maven: -Dchaos.images=local-node)."
                 : "";
-        return new Problem(failed.getMessage(), failed.remedy() + alternative + " " + write(zip), failed);
     }
 
     private String write(Path zip) {

@@ -58,15 +58,16 @@ class NodeFallbackTest {
         };
         var blueprint = new LocalTestbeds(HOME, mode, programs, Map.of("XDG_CACHE_HOME", cache.toString()))
                 .blueprint(new K3s(), progress);
-        return new NodeFallback(blueprint, progress).make((materials, startingNodes) -> {
-            tried.add(materials.node().reference());
-            if (materials.node().reference().equals(UPSTREAM)) {
-                withUpstream.accept(startingNodes);
-            } else if (withOurs != null) {
-                failing(withOurs).accept(startingNodes);
-            }
-            return testbed;
-        });
+        return new NodeFallback(blueprint, new NodeImageResults(cache, "netops:1"), progress)
+                .make((materials, startingNodes) -> {
+                    tried.add(materials.node().reference());
+                    if (materials.node().reference().equals(UPSTREAM)) {
+                        withUpstream.accept(startingNodes);
+                    } else if (withOurs != null) {
+                        failing(withOurs).accept(startingNodes);
+                    }
+                    return testbed;
+                });
     }
 
     private static Consumer<Runnable> failing(Problem problem) {
@@ -95,11 +96,12 @@ class NodeFallbackTest {
 
     @Test
     void ourNodeReplacesOneThatFailsTheSelfTest() {
-        var selfTest = new TestbedSelfTest(cluster, machines, new FakeWorld().disks, new FakeTime());
+        var selfTest = new TestbedSelfTest(
+                cluster, machines, new FakeWorld().disks, new FakeTime(), "node-0", "node-1", "busybox");
         make(ImageMode.AUTO, startingNodes -> {
             startingNodes.run();
             // No pod ever starts in this cluster.
-            selfTest.run("node-0", "node-1", "busybox");
+            selfTest.run(true, true);
         });
         assertThat(tried).containsExactly(UPSTREAM, OURS);
         assertThat(told).first().asString().contains("failed the self-test");
@@ -115,6 +117,7 @@ class NodeFallbackTest {
     void aFailureOfOurNodeEndsTheCommand() {
         withOurs = new Problem("no space left", "");
         assertThatThrownBy(() -> make(ImageMode.AUTO, failing(exited))).isSameAs(withOurs);
+        assertThat(new NodeImageResults(cache, "netops:1").failed(UPSTREAM)).isFalse();
         assertThat(tried).containsExactly(UPSTREAM, OURS);
     }
 
@@ -128,5 +131,17 @@ class NodeFallbackTest {
                 }))
                 .isSameAs(subnet);
         assertThat(tried).containsExactly(UPSTREAM, UPSTREAM);
+    }
+
+    @Test
+    void aFailureIsRememberedUntilTheImagePasses() {
+        make(ImageMode.AUTO, failing(exited));
+        tried.clear();
+        make(ImageMode.AUTO, Runnable::run);
+        assertThat(told).last().asString().contains(UPSTREAM + " has failed on this machine");
+        make(ImageMode.REAL, Runnable::run);
+        make(ImageMode.AUTO, Runnable::run);
+        assertThat(tried).containsExactly(OURS, UPSTREAM, UPSTREAM);
+        assertThat(new NodeImageResults(cache, "netops:2").passed(UPSTREAM)).isFalse();
     }
 }

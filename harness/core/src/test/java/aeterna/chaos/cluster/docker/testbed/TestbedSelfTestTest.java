@@ -12,6 +12,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.testbed.Image;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -24,11 +25,24 @@ class TestbedSelfTestTest {
     private final FakeMachines machines = new FakeMachines("node-1");
     private final FakeDisks disks = new FakeWorld().disks;
 
-    private void runWithDefectIn(String check) {
+    private final FakeTime time = new FakeTime();
+    private boolean blocked;
+
+    private String response() {
+        return machines.all().get(0).available() && !blocked ? "self-test-content" : "";
+    }
+
+    private TestbedSelfTest withDefectIn(String check) {
         cluster.pod("kube-system", TestbedSelfTest.CLIENT, "node-0", Map.of());
         cluster.pod("kube-system", TestbedSelfTest.SERVER, "node-1", Map.of());
-        cluster.deleted = manifest -> disks.withoutVolume.add("node-1");
-        cluster.exec = command -> machines.all().get(0).available() ? "self-test-content" : "";
+        cluster.applied = manifest -> blocked = manifest.contains("NetworkPolicy");
+        cluster.deleted = manifest -> {
+            blocked = false;
+            if (manifest.contains("PersistentVolumeClaim")) {
+                disks.withoutVolume.add("node-1");
+            }
+        };
+        cluster.exec = command -> response();
         switch (check) {
             case "a pod with mount propagation starts" -> cluster.change(TestbedSelfTest.CLIENT, false, false, "1", 0);
             case "a pod writes to a volume" -> cluster.change(TestbedSelfTest.SERVER, false, false, "1", 0);
@@ -45,15 +59,37 @@ class TestbedSelfTestTest {
             case "a node freezes" -> cluster.exec = command -> "self-test-content";
             case "a frozen node returns" ->
                 cluster.exec = command -> machines.acts().isEmpty() ? "self-test-content" : "";
-            case "a volume is removed" -> cluster.deleted = manifest -> {};
+            case "a node powers off" ->
+                cluster.exec = command -> machines.acts().size() > 2 ? "self-test-content" : response();
+            case "a node boots again" ->
+                cluster.exec = command -> machines.acts().size() > 2 ? "" : response();
+            case "a volume is mounted after a boot" ->
+                cluster.exec = command -> {
+                    if (machines.acts().size() > 2) {
+                        disks.withoutVolume.add("node-1");
+                    }
+                    return response();
+                };
+            case "a NetworkPolicy blocks a connection" -> cluster.applied = manifest -> {};
+            case "a deleted NetworkPolicy blocks nothing" -> cluster.deleted = manifest -> {};
+            case "a volume is removed" -> cluster.deleted = manifest -> blocked = false;
             default -> {}
         }
-        new TestbedSelfTest(cluster, machines, disks, new FakeTime()).run("node-0", "node-1", "busybox");
+        return new TestbedSelfTest(cluster, machines, disks, time, "node-0", "node-1", "busybox");
+    }
+
+    @Test
+    void volumesAreTestedOnlyOnceTheProvisionerIsThere() {
+        var selfTest = withDefectIn("the volume has its own file system");
+        selfTest.run(false, true);
+        assertThatThrownBy(selfTest::runForVolumes).hasMessageContaining("its own file system");
+        assertThat(machines.acts()).hasSize(4);
+        assertThat(cluster.acts).last().asString().startsWith("delete");
     }
 
     @Test
     void aSoundTestbedPassesAndKeepsNothing() {
-        runWithDefectIn("nothing");
+        withDefectIn("nothing").run(true, false);
         assertThat(machines.acts()).containsExactly("freeze [node-1]", "thaw [node-1]");
         assertThat(cluster.acts).last().asString().startsWith("delete");
     }
@@ -69,11 +105,19 @@ class TestbedSelfTestTest {
                 "a pod reaches a pod on another node",
                 "a node freezes",
                 "a frozen node returns",
+                "a node powers off",
+                "a node boots again",
+                "a volume is mounted after a boot",
+                "a NetworkPolicy blocks a connection",
+                "a deleted NetworkPolicy blocks nothing",
                 "a volume is removed"
             })
     void eachCheckCanFail(String check) {
-        assertThatThrownBy(() -> runWithDefectIn(check)).hasMessageContaining("failed the self-test '" + check + "'");
+        var began = time.nanos();
+        assertThatThrownBy(() -> withDefectIn(check).run(true, true))
+                .hasMessageContaining("failed the self-test '" + check + "'");
         assertThat(machines.all().get(0).available()).isTrue();
+        assertThat(time.since(began)).isLessThan(Duration.ofMinutes(2));
     }
 
     @Test
