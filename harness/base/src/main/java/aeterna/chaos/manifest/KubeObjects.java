@@ -113,7 +113,9 @@ public final class KubeObjects {
     /** Whether it is a list of objects, as {@code kubectl get} prints one. */
     public static boolean isList(Yaml object) {
         return kind(object).toLowerCase(Locale.ROOT).endsWith("list")
-                && (object.has("items") || kind(object).equals("List"));
+                && (object.has("items")
+                        || kind(object).equals("List")
+                        || (object.find("items").isPresent() && !object.has("spec")));
     }
 
     /** In a list of one kind, as the API server returns it, the items do not repeat their type. */

@@ -38,6 +38,9 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
                 .flatMap(object -> object.textAt("spec", "names", "kind").stream())
                 .collect(Collectors.toSet());
         var unusable = unusable(model);
+        if (!defined.contains("ObjectStore")) {
+            unusable.addAll(archiveJobs(objects));
+        }
         var byOmission = objects.stream()
                 .collect(Collectors.partitioningBy(omittable(objects)
                         .and(object -> ProductionObjects.secretOf(object).isPresent()
@@ -79,6 +82,20 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
         }
         unusable.removeIf(HelmHooks::isHook);
         return unusable;
+    }
+
+    /** The Jobs that use the login of an omitted ObjectStore. They would fail, which ends the deployment. */
+    private static List<Yaml> archiveJobs(List<Yaml> objects) {
+        var logins = objects.stream()
+                .filter(omittable(objects).and(object -> object.is("ObjectStore", "kind")))
+                .flatMap(store -> KubeObjects.specValues(store, "\\w+Credentials"))
+                .flatMap(login -> login.descendants().map(key -> key.textsAt()))
+                .collect(Collectors.toSet());
+        return objects.stream()
+                .filter(job -> job.is("Job", "kind") && !HelmHooks.isHook(job))
+                .filter(job ->
+                        KubeObjects.specValues(job, "secretKeyRef").anyMatch(key -> logins.contains(key.textsAt())))
+                .toList();
     }
 
     /** @param chartValues the entries from which a HelmRelease reads values, by the Secret's name */

@@ -180,6 +180,47 @@ class SourceListDraftTest {
     }
 
     @Test
+    void aDatabaseThatRecoversFromAnOmittedStoreStartsEmpty() throws IOException {
+        var job = """
+                ---
+                {apiVersion: batch/v1, kind: Job, metadata: {name: %s}, spec: {template: {spec: {containers: [
+                  {name: a, image: 'a:1', env: [{name: KEY, valueFrom: {secretKeyRef: {name: logins, key: %s}}}]}]}}}}
+                """;
+        var text = draftOf(WEB + job.formatted("seed", "s3") + job.formatted("migrate", "db") + """
+                ---
+                {apiVersion: barmancloud.cnpg.io/v1, kind: ObjectStore, metadata: {name: s3},
+                 spec: {configuration: {s3Credentials: {accessKeyId: {name: logins, key: s3}}}}}
+                ---
+                {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}, spec: {
+                  bootstrap: {recovery: {source: old, database: shop}},
+                  plugins: [&barman {name: barman, parameters: {barmanObjectName: s3}}, {name: other}],
+                  externalClusters: [{name: old, plugin: *barman}]}}
+                """);
+
+        assertThat(text).contains("omit: [Job/seed, ObjectStore]");
+        var spec = deployed(text.replaceAll(".*manifests: \"https.*", ""))
+                .ofKind("Cluster")
+                .get(0)
+                .get("spec");
+        assertThat(spec.get("bootstrap").document()).isEqualTo("initdb:\n  database: shop\n");
+        assertThat(spec.get("plugins").scalarText()).isEqualTo("other");
+        assertThat(spec.listAt("externalClusters")).isEmpty();
+    }
+
+    @Test
+    void aVariableInANameIsReportedAsSuch() {
+        assertThatThrownBy(() -> draftOf(WEB.replace("{name: web}", "{name: '${APP}'}")))
+                .hasMessageContainingAll("app.yaml:1", "${APP}", "variable");
+    }
+
+    @Test
+    void aListWithoutItemsIsNoObject() throws IOException {
+        assertThat(deployed(draftOf(WEB + "---\n{apiVersion: v1, kind: ConfigMapList, items: null}"))
+                        .objects())
+                .hasSize(2);
+    }
+
+    @Test
     void publishedOperatorsComeFirstAndInitDownloadsNone() throws IOException {
         var text = draftOf(WEB + """
                 ---

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,8 +20,10 @@ import java.util.stream.Stream;
 public record TestChanges(List<Yaml> omit, Map<String, Yaml> secrets, Map<String, Yaml> readyPods) {
     public static final TestChanges NONE = new TestChanges(List.of(), Map.of(), Map.of());
 
-    /** Marks a claim whose data source is omitted. */
+    /** Marks a claim or a database whose data source is omitted. */
     private static final String EMPTIED = "aeterna.chaos/starts-empty";
+
+    private static final String MARK = "metadata: {annotations: {" + EMPTIED + ": 'true'}}";
 
     static TestChanges read(Section file) {
         Stream.of("omit", "secrets", "readyPods")
@@ -54,13 +57,39 @@ public record TestChanges(List<Yaml> omit, Map<String, Yaml> secrets, Map<String
 
     /** The objects that remain. A claim loses an omitted data source, because it would otherwise stay Pending. */
     public static List<Yaml> without(List<String> omitted, List<Yaml> objects) {
-        var emptied = Yaml.parse(
-                "omit",
-                "{metadata: {annotations: {" + EMPTIED + ": 'true'}}, spec: {dataSource: null, dataSourceRef: null}}");
+        var emptied = Yaml.parse("omit", "{" + MARK + ", spec: {dataSource: null, dataSourceRef: null}}");
         return objects.stream()
                 .filter(object -> !isAmong(object, omitted))
                 .map(object -> isFilledFrom(omitted, object) ? object.patched(emptied) : object)
+                .map(object -> KubeObjects.type(object).equals("Cluster.postgresql.cnpg.io")
+                        ? withoutArchive(omitted, object)
+                        : object)
                 .toList();
+    }
+
+    /** CloudNativePG would wait for an omitted ObjectStore, whether the cluster archives to it or recovers from it. */
+    private static Yaml withoutArchive(List<String> omitted, Yaml cluster) {
+        Predicate<Yaml> usesOmitted = entry -> entry.atOrSelf("plugin")
+                .textAt("parameters", "barmanObjectName")
+                .filter(name -> omitted.contains("ObjectStore") || omitted.contains("ObjectStore/" + name))
+                .isPresent();
+        var recovery = cluster.atOrSelf("spec", "bootstrap", "recovery");
+        var patches = new ArrayList<Yaml>();
+        for (var list : List.of("plugins", "externalClusters")) {
+            for (var entry :
+                    cluster.listAt("spec", list).stream().filter(usesOmitted).toList()) {
+                var name = entry.get("name").text();
+                patches.add(Yaml.parse("omit", "[{$patch: delete, name: " + YamlText.of(name) + "}]")
+                        .under("spec", list));
+                if (recovery.is(name, "source")) {
+                    patches.add(Yaml.parse("omit", "{" + MARK + ", spec: {bootstrap: {recovery: null, initdb: {}}}}"));
+                    Stream.of("database", "owner", "secret")
+                            .filter(recovery::has)
+                            .forEach(key -> patches.add(recovery.get(key).under("spec", "bootstrap", "initdb", key)));
+                }
+            }
+        }
+        return patches.stream().reduce(cluster, Yaml::patched);
     }
 
     private static boolean isFilledFrom(List<String> omitted, Yaml claim) {

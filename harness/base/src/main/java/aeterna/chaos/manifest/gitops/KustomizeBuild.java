@@ -4,6 +4,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
@@ -84,7 +85,13 @@ record KustomizeBuild(Checkout checkout, Programs programs, Yaml place, List<Str
                         .document(),
                 ".all.yaml",
                 file.isPresent() ? "" : joined(read(path, skipped)));
-        return read(checkout.mirror(path, files), skipped);
+        var mirror = checkout.mirror(path, files);
+        try {
+            return read(mirror, skipped);
+        } catch (Problem failed) {
+            var said = failed.getMessage().replace(mirror.toString(), path.toString());
+            throw place.problem(said, failed.remedy().replace(mirror.toString(), path.toString()));
+        }
     }
 
     private static String edits(Path path, Yaml own, Yaml settings) {

@@ -209,6 +209,8 @@ class GitOpsTest {
 
         assertThatThrownBy(() -> RenderCommand.kustomize(programs, root)).hasMessageContaining("no chart");
         assertThat(programs.commands()).singleElement().asString().endsWith("--enable-helm");
+        assertThatThrownBy(() -> parts(object("Kustomization", "web", "path: chart, namePrefix: a")))
+                .hasMessageContainingAll("start.yaml:1", root.resolve("chart").toString());
     }
 
     @Test

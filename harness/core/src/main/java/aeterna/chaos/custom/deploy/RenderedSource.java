@@ -160,6 +160,11 @@ public record RenderedSource(
 
     /** Server-side apply needs a name, and hooks often have only a {@code generateName}. */
     static Yaml identified(Yaml object) {
+        if (KubeObjects.name(object).contains("${")) {
+            throw object.problem(
+                    "the name of " + KubeObjects.title(object) + " has a variable that nothing replaces",
+                    "Specify the Flux Kustomization that defines it. If a plugin or a script replaces it, specify that program's output.");
+        }
         var prefix = object.textAt("metadata", "generateName").filter(text -> text.matches("[a-z0-9.-]+"));
         if (object.textAt("apiVersion").isEmpty()
                 || KubeObjects.kind(object).isEmpty()
