@@ -26,10 +26,13 @@ public final class OtherStacks {
                                 .isPresent())
                 .sorted()
                 .toList();
+        // Kubernetes refuses to delete the default namespace.
+        var removal = namespaces.contains("default")
+                ? ""
+                : "them with `./chaos kubectl delete namespace " + String.join(" ", namespaces) + "`, or ";
         return namespaces.isEmpty()
                 ? Optional.empty()
                 : Optional.of("stacks of earlier runs still use this testbed's CPUs: " + String.join(", ", namespaces)
-                        + ". Remove them with `./chaos kubectl delete namespace " + String.join(" ", namespaces)
-                        + "`, or the whole testbed with `./chaos down`");
+                        + ". Remove " + removal + "the whole testbed with `./chaos down`");
     }
 }

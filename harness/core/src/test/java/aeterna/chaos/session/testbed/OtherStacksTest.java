@@ -26,4 +26,14 @@ class OtherStacksTest {
                 .contains("`./chaos kubectl delete namespace blog`");
         assertThat(OtherStacks.notice(cluster, List.of("shop", "blog"))).isEmpty();
     }
+
+    @Test
+    void theDefaultNamespaceIsNotOfferedForDeletion() {
+        var cluster = new FakeCluster();
+        cluster.pod("default", "web", "node-1", Map.of());
+        cluster.annotations.put("namespace default", Map.of("aeterna.chaos/profile", "blog"));
+
+        assertThat(OtherStacks.notice(cluster, List.of("shop")).orElseThrow())
+                .endsWith("default. Remove the whole testbed with `./chaos down`");
+    }
 }
