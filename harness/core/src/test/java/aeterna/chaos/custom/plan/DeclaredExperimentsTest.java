@@ -55,6 +55,8 @@ class DeclaredExperimentsTest {
         {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: agent}}
         ---
         {apiVersion: v1, kind: Service, metadata: {name: app}, spec: {selector: {a: b}, ports: [{port: 80}]}}
+        ---
+        {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: db-creates-its-services}}
         """);
 
     @TempDir
