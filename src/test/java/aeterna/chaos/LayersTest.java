@@ -62,7 +62,7 @@ class LayersTest {
             Map.entry("manifest", Set.of("model", "yaml", "process", "format")),
             Map.entry("format", Set.of("model")),
             Map.entry("history", Set.of("model", "format")),
-            Map.entry("journal", Set.of("model", "time", "format", "cluster", "fault.catalog", "stack")),
+            Map.entry("journal", Set.of("model", "time", "format", "cluster", "fault.catalog")),
             Map.entry("expect", Set.of("model", "format", "yaml", "time")),
             Map.entry("floor", Set.of("model", "yaml", "manifest")),
             Map.entry("attribution", Set.of("model")),

@@ -1,5 +1,6 @@
 package aeterna.chaos.journal;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.catalog.ChangeFaults;
@@ -8,7 +9,6 @@ import aeterna.chaos.journal.Healer.Needs;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Undo;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.time.Timekeeper;
 import java.util.Collection;
 import java.util.List;

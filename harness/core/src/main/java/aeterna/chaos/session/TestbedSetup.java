@@ -1,5 +1,6 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
@@ -26,7 +27,6 @@ import aeterna.chaos.session.testbed.OtherStacks;
 import aeterna.chaos.session.testbed.PreparationTimes;
 import aeterna.chaos.session.testbed.TestbedRepair;
 import aeterna.chaos.stack.ComponentStack;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.images.TestbedImages;
 import aeterna.chaos.time.Timekeeper;

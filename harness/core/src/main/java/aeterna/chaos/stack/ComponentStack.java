@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Entry;

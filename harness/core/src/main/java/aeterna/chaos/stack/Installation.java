@@ -1,5 +1,6 @@
 package aeterna.chaos.stack;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;

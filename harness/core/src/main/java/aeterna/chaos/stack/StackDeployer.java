@@ -1,6 +1,8 @@
 package aeterna.chaos.stack;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.ClusterPolling;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Issue;

@@ -3,6 +3,7 @@ package aeterna.chaos.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.cluster.ClusterPolling;
 import aeterna.chaos.cluster.state.ClusterEvent;
 import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStartup.ContainerCrash;

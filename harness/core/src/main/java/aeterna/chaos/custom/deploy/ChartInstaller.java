@@ -1,6 +1,7 @@
 package aeterna.chaos.custom.deploy;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.fault.change.HelmChart;
 import aeterna.chaos.fault.change.HelmRelease;
 import aeterna.chaos.manifest.HelmHooks;
@@ -8,7 +9,6 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.yaml.Yaml;

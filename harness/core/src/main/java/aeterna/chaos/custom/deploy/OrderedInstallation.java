@@ -2,6 +2,7 @@ package aeterna.chaos.custom.deploy;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.custom.connect.NodePortClaims;
 import aeterna.chaos.fault.change.ExpiringJobs;
@@ -13,7 +14,6 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import aeterna.chaos.stack.Installation;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StartupScope;
 import aeterna.chaos.stack.StepWait;

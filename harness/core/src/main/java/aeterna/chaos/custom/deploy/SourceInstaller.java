@@ -1,12 +1,12 @@
 package aeterna.chaos.custom.deploy;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package aeterna.chaos.custom.deploy;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.change.HelmChart;
 import aeterna.chaos.fault.change.HelmUpgrade;
@@ -9,7 +10,6 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stack.Installation;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StartupScope;
 import aeterna.chaos.stack.StepWait;

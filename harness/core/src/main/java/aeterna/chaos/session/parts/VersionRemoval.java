@@ -1,10 +1,10 @@
 package aeterna.chaos.session.parts;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package aeterna.chaos.session.testbed;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.time.Timekeeper;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package aeterna.chaos.stack.images;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.ClusterPolling;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.stack.ClusterPolling;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Collection;

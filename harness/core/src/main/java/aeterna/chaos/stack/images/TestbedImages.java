@@ -1,6 +1,8 @@
 package aeterna.chaos.stack.images;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.ClusterPolling;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -9,8 +11,6 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageReference;
-import aeterna.chaos.stack.ClusterPolling;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.images.ImageLoaderPods.LoaderPlace;
 import aeterna.chaos.stack.images.ImageLoaderPods.NodePull;
 import aeterna.chaos.time.Timekeeper;

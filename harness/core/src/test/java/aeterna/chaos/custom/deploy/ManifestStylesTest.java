@@ -3,6 +3,7 @@ package aeterna.chaos.custom.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cluster.ConfigurationChecksum;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakePrograms;
@@ -11,7 +12,6 @@ import aeterna.chaos.manifest.KubernetesFields;
 import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.own.OwnStack;
-import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;

@@ -1,6 +1,5 @@
-package aeterna.chaos.stack;
+package aeterna.chaos.cluster;
 
-import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;

@@ -1,8 +1,5 @@
-package aeterna.chaos.stack;
+package aeterna.chaos.cluster;
 
-import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.cluster.ObjectId;
-import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
@@ -18,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records on a testbed which objects an {@link Installation} has created, and which of its one-time steps are complete. The record is a
+ * Records on a testbed which objects an installation has created, and which of its one-time steps are complete. The record is a
  * ConfigMap outside the stack's namespace, so that it outlives an interrupted removal.
  */
 public final class Inventory {
