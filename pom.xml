@@ -9,7 +9,13 @@
     <description>Chaos and failover testing for Kubernetes: injects faults under load, and checks recovery time and data loss</description>
 
     <modules>
+        <module>harness/model</module>
         <module>harness/base</module>
+        <module>harness/judge</module>
+        <module>harness/report</module>
+        <module>harness/testbed</module>
+        <module>harness/clients</module>
+        <module>harness/faults</module>
         <module>harness/audit</module>
         <module>harness/core</module>
         <module>harness/drivers</module>
@@ -363,6 +369,7 @@
                             </ignoredUnusedDeclaredDependencies>
                             <!-- Parts of declared libraries, which determine their versions. -->
                             <ignoredUsedUndeclaredDependencies>
+                                <dependency>aeterna</dependency>
                                 <dependency>io.fabric8</dependency>
                                 <dependency>org.junit.*</dependency>
                                 <dependency>org.mongodb</dependency>

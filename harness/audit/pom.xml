@@ -23,7 +23,7 @@
         </dependency>
         <dependency>
             <groupId>aeterna</groupId>
-            <artifactId>aeterna-chaos-base</artifactId>
+            <artifactId>aeterna-chaos-model</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>
             <scope>test</scope>

@@ -9,36 +9,25 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>aeterna-chaos-base</artifactId>
-    <description>The history and manifest models, YAML, time and processes</description>
+    <description>The manifest model, floors, topologies and processes</description>
 
     <dependencies>
         <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-model</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-jvm</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.awaitility</groupId>
-            <artifactId>awaitility</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.snakeyaml</groupId>
-            <artifactId>snakeyaml-engine</artifactId>
         </dependency>
         <dependency>
             <groupId>tools.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.fasterxml.jackson.core</groupId>
-            <artifactId>jackson-annotations</artifactId>
-        </dependency>
-        <dependency>
             <groupId>commons-io</groupId>
             <artifactId>commons-io</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.apache.commons</groupId>
-            <artifactId>commons-statistics-distribution</artifactId>
         </dependency>
         <dependency>
             <groupId>org.apiguardian</groupId>

@@ -57,7 +57,42 @@
         </dependency>
         <dependency>
             <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-model</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
             <artifactId>aeterna-chaos-base</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-report</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-testbed</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-clients</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-faults</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>
             <scope>test</scope>

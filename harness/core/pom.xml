@@ -9,12 +9,42 @@
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>aeterna-chaos-core</artifactId>
-    <description>Creates testbeds, injects faults under load, judges histories and writes reports, for any stack</description>
+    <description>Reads stack files and runs experiments, for any stack</description>
 
     <dependencies>
         <dependency>
             <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-model</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
             <artifactId>aeterna-chaos-base</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-judge</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-report</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-testbed</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-clients</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-faults</artifactId>
             <version>${project.version}</version>
         </dependency>
         <dependency>
@@ -22,32 +52,12 @@
             <artifactId>kubernetes-client</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.testcontainers</groupId>
-            <artifactId>testcontainers-k3s</artifactId>
-        </dependency>
-        <dependency>
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>okhttp-jvm</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.postgresql</groupId>
-            <artifactId>postgresql</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>redis.clients</groupId>
-            <artifactId>jedis</artifactId>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.jayway.jsonpath</groupId>
-            <artifactId>json-path</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.jgrapht</groupId>
-            <artifactId>jgrapht-core</artifactId>
         </dependency>
         <dependency>
             <groupId>org.snakeyaml</groupId>
@@ -60,10 +70,6 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.qameta.allure</groupId>
-            <artifactId>allure-java-commons</artifactId>
         </dependency>
         <dependency>
             <groupId>commons-codec</groupId>
@@ -86,10 +92,6 @@
             <artifactId>commons-statistics-distribution</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.micrometer</groupId>
-            <artifactId>micrometer-registry-prometheus</artifactId>
-        </dependency>
-        <dependency>
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
         </dependency>
@@ -101,14 +103,6 @@
             <groupId>org.apiguardian</groupId>
             <artifactId>apiguardian-api</artifactId>
         </dependency>
-        <dependency>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-httpclient-okhttp</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.webjars.npm</groupId>
-            <artifactId>uplot</artifactId>
-        </dependency>
         <!-- The libraries ask for several versions. This gives other projects the tested one. -->
         <dependency>
             <groupId>org.slf4j</groupId>
@@ -116,7 +110,49 @@
         </dependency>
         <dependency>
             <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-model</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
             <artifactId>aeterna-chaos-base</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-judge</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-report</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-testbed</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-clients</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-faults</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>
             <scope>test</scope>

@@ -52,7 +52,14 @@
         </dependency>
         <dependency>
             <groupId>aeterna</groupId>
-            <artifactId>aeterna-chaos-base</artifactId>
+            <artifactId>aeterna-chaos-model</artifactId>
+            <version>${project.version}</version>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>aeterna</groupId>
+            <artifactId>aeterna-chaos-clients</artifactId>
             <version>${project.version}</version>
             <type>test-jar</type>
             <scope>test</scope>
