@@ -65,7 +65,7 @@ api:
   targetMemory: 80            # %, from the HA requirements
   scaleDownAfterSeconds: 120  # with the default of 300 s, extra replicas would last far into the next run
   cpu: 50m                    # an idle substitute replica uses a fifth of this; the 500m in the HA requirements would not fit on a laptop
-  memory: 64Mi                # an idle substitute replica uses a third of this
+  memory: 192Mi               # a replica uses up to 70Mi; above 60 % of the request, the autoscaler never returns to three replicas
   minAvailable: 2             # the PodDisruptionBudget in the HA requirements: one replica may be down
   drainDelay: 5s              # a preStop hook keeps the server running until the pod is removed from the endpoints
   startDelay: 0s              # test hook for a planted defect: a replica that starts too slowly

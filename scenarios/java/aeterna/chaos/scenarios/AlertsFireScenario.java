@@ -29,9 +29,11 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "2m")
 @FromPage({"8.1", "8.2", "8.3", "8.4", "8.5"})
 class AlertsFireScenario {
+    /** With more than the minimum of replicas, the alert would rightly stay silent. */
     @Test
     void whenAnApiReplicaHangs(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(theRightAlertsFire("an alert fires when an API replica hangs", stack)
+                .beginWhen(stack.api().atItsFewest(stack.profile()))
                 .inject(FreezePod.of(stack.api().anyPod()).holdFor(ofSeconds(80)))
                 .promise(
                         alertFiresWithin("AeternaPodsBelowMinReplicas", ofSeconds(60)),
