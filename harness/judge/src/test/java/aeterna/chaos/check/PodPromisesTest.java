@@ -97,6 +97,14 @@ class PodPromisesTest {
     }
 
     @Test
+    void thereIsNoTimeIfNoPodHadToMove() {
+        seen(0, "w", "node-2", "ReplicaSet/web-5f", true, false).hit().healed(90);
+        var promise = Promises.rescheduledWithin(Duration.ofSeconds(60), List.of("web"));
+        assertThatIs(promise, Verdict.HELD, "none of these pods ran on an affected node");
+        assertThat(promise.judge(histories.history()).measured()).isEmpty();
+    }
+
+    @Test
     void itTookTooLong() {
         hit().api(11, "a", "node-1", false, true)
                 .api(85, "d", "node-4", true, false)

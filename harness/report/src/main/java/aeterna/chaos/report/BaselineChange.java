@@ -71,7 +71,9 @@ public record BaselineChange(
         boolean timed() {
             return shown
                     && !before.measuredMs().isEmpty()
-                    && now.stream().allMatch(one -> one.measured().isPresent() && !RequirementTrials.never(one));
+                    && now.stream()
+                            .allMatch(one -> one.verdict() == Verdict.HELD
+                                    || (one.measured().isPresent() && !RequirementTrials.never(one)));
         }
 
         double slowdown() {
@@ -81,7 +83,8 @@ public record BaselineChange(
 
         long measuredMs() {
             return mean(now.stream()
-                    .map(one -> one.measured().orElseThrow().toMillis())
+                    .flatMap(one -> one.measured().stream())
+                    .map(Duration::toMillis)
                     .toList());
         }
 

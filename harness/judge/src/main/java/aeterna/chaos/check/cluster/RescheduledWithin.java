@@ -72,7 +72,8 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                         + ", promised " + Words.of(within);
             }
         }
-        return happened(latest, last);
+        // With a time of zero, a gate would take every trial that moves a pod for a slowdown.
+        return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
     }
 
     private static OptionalLong rescheduledAt(
