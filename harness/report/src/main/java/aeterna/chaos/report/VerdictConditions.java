@@ -5,9 +5,11 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.ImageIds;
 import java.util.ArrayList;
@@ -117,11 +119,13 @@ public final class VerdictConditions {
         return !watched.isEmpty() && !watched.contains(mount.replaceFirst("/.*", ""));
     }
 
-    /** Empty unless nodes were hit: node timers play no part when only pods fail. */
+    /** Empty unless nodes were hit: node timers play no part when only pods fail, or nodes are only drained. */
     private static Optional<String> timers(History history) {
         var conditions = conditions(history);
         var nodesHit = history.injection()
-                .map(act -> act.planned().hit())
+                .map(Entry.Injecting::planned)
+                .filter(fault -> !onlyDrains(fault))
+                .map(Injected::hit)
                 .filter(hit -> !hit.nodes().isEmpty() || !hit.zones().isEmpty())
                 .isPresent();
         if (!nodesHit
@@ -132,6 +136,10 @@ public final class VerdictConditions {
         return Optional.of(conditions.nodeTimers() + " timers: Kubernetes defaults add "
                 + Words.of(conditions.laterDetection()) + " to node failure detection and "
                 + Words.of(conditions.laterEviction()) + " to pod eviction");
+    }
+
+    private static boolean onlyDrains(Injected fault) {
+        return !fault.undo().isEmpty() && fault.undo().stream().allMatch(Undo.Uncordon.class::isInstance);
     }
 
     static List<String> caveats(History history) {

@@ -19,6 +19,7 @@ import aeterna.chaos.model.ServiceLevels;
 import aeterna.chaos.model.ServiceLevels.Latency;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RunDirectory;
@@ -188,6 +189,22 @@ class ServiceReportTest {
                         "[1] client db: proves <connections>", "40 s to node failure detection and 320 s to eviction");
         assertThat(new JUnitXml(histories, List.of(), List.of()).text())
                 .contains(": web is not Ready. Cause unknown. [" + TIMERS, "verdict: BROKEN: ", CONDITIONS);
+    }
+
+    @Test
+    void aDrainDependsOnNodeTimersOnlyIfANodeFailsToo() {
+        var drain = new Undo.Uncordon(NODE.nodes());
+
+        assertThat(notesOfNodeFault(drain)).containsExactly(CAVEAT);
+        assertThat(notesOfNodeFault(drain, new Undo.PowerOn(NODE.nodes()))).containsExactly(TIMERS, CAVEAT);
+    }
+
+    private static List<String> notesOfNodeFault(Undo... rollback) {
+        var entries = new ArrayList<>(history(NODE).entries());
+        entries.replaceAll(entry -> entry instanceof Entry.Injecting act
+                ? new Entry.Injecting(act.at(), new Injected(NODE, List.of(rollback)))
+                : entry);
+        return VerdictConditions.notes(new History(entries));
     }
 
     @Test
