@@ -164,7 +164,7 @@ final class InitCommand implements Runnable {
     private StackDraft fromInput() {
         try {
             var text = new String(FileText.limited("standard input", System.in), StandardCharsets.UTF_8);
-            DraftInputLimit.checkText(text);
+            new DraftInputLimit().add(text);
             var manifests = CustomManifests.parse("standard input", text);
             DraftInputLimit.checkObjects(manifests.objects());
             return new StackDraft(

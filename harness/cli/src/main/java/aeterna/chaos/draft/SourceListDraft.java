@@ -61,17 +61,23 @@ public record SourceListDraft(
      * @param timers those of a testbed whose stack file names none
      */
     public String verifiedText(String schema, Programs programs, NodeTimers timers) {
-        DraftInputLimit.checkFiles(sources.stream()
+        var paths = sources.stream()
                 .filter(source -> !isChart(source) && !RemoteManifests.isUrl(source))
-                .map(Path::of));
+                .map(Path::of)
+                .toList();
+        // Each pass over the sources has its own count. The first spares Kustomize an input that would take it minutes.
+        new DraftInputLimit().addFiles(paths.stream());
         var inputs = GitOps.TestInputs.guessed();
-        var entries = entries(programs, inputs);
+        var entries = entries(new DraftInputLimit().counting(programs), inputs);
         var secrets = new TreeMap<String, Yaml>();
         inputs.secrets().forEach((secret, values) -> secrets.put(secret, Yaml.parse("secrets", YamlText.of(values))));
+        var limit = new DraftInputLimit();
+        limit.addFiles(paths.stream().filter(path -> SourceFormat.of(path) == SourceFormat.MANIFESTS));
         var rendered = CustomManifests.sources(
                 StackFile.source(entries.toString(), directory).with(new TestChanges(List.of(), secrets, Map.of())),
                 name,
-                programs);
+                limit.counting(programs),
+                url -> limit.add(RemoteManifests.download(url)));
         var application = new ArrayList<Yaml>();
         var platform = new ArrayList<Yaml>();
         for (var i = 0; i < rendered.size(); i++) {

@@ -145,6 +145,20 @@ class ConsistentDraftTest {
     }
 
     @Test
+    void theLimitCountsRenderedManifestsWithTheFiles() throws IOException {
+        var half = "# " + ":".repeat(70_000) + "\n";
+        var plain = Files.writeString(directory.resolve("app.yaml"), half + fixture("keda-minimum"));
+        var overlay = Files.createDirectory(directory.resolve("overlay"));
+        Files.writeString(overlay.resolve("kustomization.yaml"), "resources: []");
+        var programs = new FakePrograms().installed("kustomize").prints("kustomize build", half);
+        var draft = new SourceListDraft(
+                "shop", List.of(plain.toString(), overlay.toString()), Map.of(), List.of(), List.of(), directory);
+
+        assertThatThrownBy(() -> draft.verifiedText("schema", programs, StackDraftTest.TUNED))
+                .hasMessageContaining("120000 fields in total");
+    }
+
+    @Test
     void theLimitCountsAllFilesBeforeAnyIsParsed() throws IOException {
         var half = "]".repeat(5 << 20);
         Files.writeString(directory.resolve("other.yaml"), half);

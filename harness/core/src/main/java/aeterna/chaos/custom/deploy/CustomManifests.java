@@ -144,9 +144,10 @@ public record CustomManifests(
     }
 
     /** The same for each source, with all of its objects. */
-    public static List<RenderedSource> sources(DeploySpec deploy, String name, Programs programs) {
-        return RenderedSource.among(new SourceRenderer(name, name, programs, RemoteManifests::download)
-                .unchanged(deploy.steps(), deploy.changes()));
+    public static List<RenderedSource> sources(
+            DeploySpec deploy, String name, Programs programs, RemoteManifests remote) {
+        return RenderedSource.among(
+                new SourceRenderer(name, name, programs, remote).unchanged(deploy.steps(), deploy.changes()));
     }
 
     /** Parses a YAML text; {@code place} names it in errors. */
@@ -208,6 +209,11 @@ public record CustomManifests(
     /** Whether there is a custom resource, whose operator may create more Services. */
     public boolean haveOperators() {
         return objects.stream().anyMatch(KubeObjects::isCustom);
+    }
+
+    /** Whether a pod may have a role that lets it create objects. */
+    public boolean grantRoles() {
+        return !ofKind("RoleBinding").isEmpty() || !ofKind("ClusterRoleBinding").isEmpty();
     }
 
     /** Whether an operator or a command may create objects that no manifest has. */
