@@ -5,6 +5,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PostgresSettings;
 import aeterna.chaos.manifest.StorePods;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;
@@ -57,19 +58,21 @@ final class Adjustments {
 
     private List<Adjustment> ofCluster() {
         return List.of(
-                lower(ClusterTimers::smartShutdown, 0, "spec: {smartShutdownTimeout: %d}"::formatted),
-                lower(ClusterTimers::failoverDelay, 0, "spec: {failoverDelay: %d}"::formatted),
-                once(timers -> timers.needsEveryStandby() && timers.instances() > 2
-                        ? "spec: {postgresql: {synchronous: {number: " + (timers.instances() - 2) + "}}}"
+                lower(PostgresSettings::smartShutdown, 0, "spec: {smartShutdownTimeout: %d}"::formatted),
+                lower(PostgresSettings::failoverDelay, 0, "spec: {failoverDelay: %d}"::formatted),
+                once(timers -> timers.needsEveryStandby() && timers.standbys() > 1
+                        ? "spec: {postgresql: {synchronous: {number: " + (timers.standbys() - 1) + "}}}"
                         : ""),
-                lower(ClusterTimers::lease, LEAST_LEASE, Adjustments::lease),
+                lower(PostgresSettings::lease, LEAST_LEASE, Adjustments::lease),
                 new Adjustment(Adjustments::nodes),
                 new Adjustment(this::receiver),
-                lower(timers -> timers.readiness().period(), LEAST_PERIOD, period -> probe("readiness", period, "")),
                 lower(
-                        timers -> timers.liveness()
-                                .period()
-                                .plusSeconds(timers.stop().toSeconds() > 1 ? 1 : 0),
+                        timers -> Duration.ofSeconds(timers.probe("readiness").period()),
+                        LEAST_PERIOD,
+                        period -> probe("readiness", period, "")),
+                lower(
+                        timers -> Duration.ofSeconds(timers.probe("liveness").period())
+                                .plusSeconds(timers.hungStop().toSeconds() > 1 ? 1 : 0),
                         LEAST_PERIOD,
                         period -> probe("liveness", period, ", terminationGracePeriodSeconds: 1")),
                 once(timers -> timers.livenessSeesPostgres()
@@ -93,7 +96,7 @@ final class Adjustments {
     private List<Option> receiver(Configuration now) {
         var least =
                 NodeFailureTimers.of(now.nodeTimers()).declared().most().total().plus(STILL_ROUTED);
-        var current = ClusterTimers.of(now.object()).receiver();
+        var current = new PostgresSettings(now.object()).walTimer("wal_receiver_timeout");
         return current.equals(least)
                 ? List.of()
                 : List.of(patched(
@@ -174,8 +177,8 @@ final class Adjustments {
         return changed;
     }
 
-    private Adjustment lower(Function<ClusterTimers, Duration> value, int least, IntFunction<String> patch) {
-        return below(now -> value.apply(ClusterTimers.of(now.object())), least, patch);
+    private Adjustment lower(Function<PostgresSettings, Duration> value, int least, IntFunction<String> patch) {
+        return below(now -> value.apply(new PostgresSettings(now.object())), least, patch);
     }
 
     private Adjustment below(Function<Configuration, Duration> value, int least, IntFunction<String> patch) {
@@ -187,8 +190,8 @@ final class Adjustments {
     }
 
     /** @param patch empty where nothing is to be changed */
-    private Adjustment once(Function<ClusterTimers, String> patch) {
-        return new Adjustment(now -> Stream.of(patch.apply(ClusterTimers.of(now.object())))
+    private Adjustment once(Function<PostgresSettings, String> patch) {
+        return new Adjustment(now -> Stream.of(patch.apply(new PostgresSettings(now.object())))
                 .filter(text -> !text.isEmpty())
                 .map(text -> patched(now, text))
                 .toList());

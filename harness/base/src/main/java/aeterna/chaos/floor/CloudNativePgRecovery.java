@@ -5,8 +5,9 @@ import static java.time.Duration.ZERO;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
-import aeterna.chaos.manifest.TimerText;
+import aeterna.chaos.manifest.PostgresSettings;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Stage;
@@ -21,7 +22,8 @@ import java.time.Duration;
  * @param reconnect the additional delay that poolers can cause
  * @param question the duration of one WAL archive query, including the startup of Barman's program
  */
-record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, RecoveryTime reconnect, Duration question)
+record CloudNativePgRecovery(
+        String object, PostgresSettings timers, NodeFailureTimers node, RecoveryTime reconnect, Duration question)
         implements Formula {
     /** The operator's timeouts on a new connection and, below, on an established one. */
     private static final Duration NO_CONNECTION = ofSeconds(2);
@@ -43,7 +45,8 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
     /** Includes the Cluster's poolers. */
     static CloudNativePgRecovery of(Yaml cluster, Configuration configuration) {
         return new CloudNativePgRecovery(
-                ClusterTimers.of(cluster),
+                KubeObjects.id(cluster),
+                new PostgresSettings(cluster),
                 NodeFailureTimers.of(configuration.nodeTimers()),
                 configuration
                         .manifests()
@@ -55,20 +58,9 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
 
     /** PgBouncer backs off after a failed login, and a login in progress still goes to the old primary. */
     static RecoveryTime reconnected(Yaml pooler) {
-        var most = seconds(pooler, "server_login_retry").plus(seconds(pooler, "server_connect_timeout"));
+        var most = PostgresSettings.poolerTimer(pooler, "server_login_retry")
+                .plus(PostgresSettings.poolerTimer(pooler, "server_connect_timeout"));
         return takes("poolers reconnect", ZERO, most, Stage.RECONNECT, "server_login_retry, server_connect_timeout");
-    }
-
-    /** Both parameters default to 15 s. */
-    private static Duration seconds(Yaml pooler, String parameter) {
-        return pooler.textAt("spec", "pgbouncer", "parameters", parameter)
-                .flatMap(text -> TimerText.read(text, ofSeconds(1)))
-                .orElse(ofSeconds(15));
-    }
-
-    @Override
-    public String object() {
-        return timers.object();
     }
 
     /** Synchronous commits may need the failed instance even after a failover. */
@@ -98,8 +90,8 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
                         .beside(heldOn(node.declared()))
                         .then(failedOver(listed(LATER)));
             case HUNG ->
-                asked(timers.readiness().failed(), true)
-                        .beside(heldOn(timers.readiness().failed()))
+                asked(probeFailed("readiness"), true)
+                        .beside(heldOn(probeFailed("readiness")))
                         .then(failedOver(true))
                         .or(killed());
             case HUNG_INSIDE ->
@@ -139,9 +131,9 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
         return takes(
                         "lease handover",
                         ZERO,
-                        timers.retry(),
+                        timers.leaseRetry(),
                         Stage.DECIDE,
-                        "retryPeriodSeconds: " + timers.retry().toSeconds())
+                        "retryPeriodSeconds: " + timers.leaseRetry().toSeconds())
                 .then(promoted(false));
     }
 
@@ -155,7 +147,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
         return takes(
                         "primary lease",
                         lease,
-                        lease.plus(timers.retry()),
+                        lease.plus(timers.leaseRetry()),
                         Stage.DECIDE,
                         "leaseDurationSeconds: " + timers.lease().toSeconds())
                 .then(promoted(listed));
@@ -164,7 +156,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
     /** A promotion with its checkpoint, one more round of the operator, and a standby that confirms the first commit. */
     private RecoveryTime promoted(boolean listed) {
         var silent = listed ? NO_CONNECTION : ZERO;
-        var interval = timers.retrieve();
+        var interval = timers.walTimer("wal_retrieve_retry_interval");
         return takes("promotion", ofSeconds(1), ofSeconds(3), Stage.PROMOTE, "")
                 .then(archiveQueries(2, 4, Stage.PROMOTE))
                 .then(takes(
@@ -175,13 +167,13 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
                                 interval.plusSeconds(1),
                                 Stage.RECONNECT,
                                 "wal_retrieve_retry_interval: " + Words.of(interval))
-                        .then(timers.confirming() > 0 ? archiveQueries(4, 6, Stage.RECONNECT) : RecoveryTime.AT_ONCE)
+                        .then(timers.waitsForStandbys() ? archiveQueries(4, 6, Stage.RECONNECT) : RecoveryTime.AT_ONCE)
                         .beside(reconnect));
     }
 
     /** Sequential archive queries for the timeline history and for the segment in which the timelines fork. */
     private RecoveryTime archiveQueries(int least, int most, Stage stage) {
-        return timers.archives()
+        return timers.archive().isPresent()
                 ? takes(
                         "WAL archive queries",
                         question.multipliedBy(least),
@@ -199,12 +191,16 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
 
     /** Whether the operator still polls a pod that long after its node became NotReady. It skips deleted pods. */
     private boolean listed(Duration later) {
-        return node.deleted(timers.tolerations()).least().total().compareTo(later) > 0;
+        return node.deleted(timers.cluster().listAt("spec", "affinity", "tolerations"))
+                        .least()
+                        .total()
+                        .compareTo(later)
+                > 0;
     }
 
     /** Until the standbys disconnect from a node that sends no TCP acknowledgements. */
     private RecoveryTime cutOff() {
-        var receiver = timers.receiver();
+        var receiver = timers.walTimer("wal_receiver_timeout");
         return receiversGone(
                 shorter(receiver, UNCONFIRMED),
                 shorter(receiver, receiver.dividedBy(2).plus(UNCONFIRMED)));
@@ -212,8 +208,9 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
 
     /** Until the standbys disconnect from a hung process whose kernel still responds. One that reconnects too early hangs too. */
     private RecoveryTime heldOn(RecoveryTime unready) {
-        var receiver = timers.receiver();
-        var spoken = timers.sender().dividedBy(2);
+        var receiver = timers.walTimer("wal_receiver_timeout");
+        // An idle primary sends a keepalive at half of its timeout.
+        var spoken = timers.walTimer("wal_sender_timeout").dividedBy(2);
         var hangs = unready.most().total().plus(STILL_ROUTED).compareTo(receiver) > 0;
         return receiversGone(
                 receiver.compareTo(spoken) > 0 ? receiver.minus(spoken) : ZERO, hangs ? Floor.NEVER : receiver);
@@ -226,7 +223,11 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
                 least,
                 most.plusSeconds(1),
                 Stage.DETECT,
-                "wal_receiver_timeout: " + Words.of(timers.receiver()));
+                "wal_receiver_timeout: " + Words.of(timers.walTimer("wal_receiver_timeout")));
+    }
+
+    private RecoveryTime probeFailed(String name) {
+        return new Probe(name, timers.probe(name)).failed();
     }
 
     private static Duration shorter(Duration one, Duration other) {
@@ -235,15 +236,14 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeFailureTimers node, Recov
 
     /** The kubelet ends an instance that hangs, and starts it again. */
     private RecoveryTime killed() {
-        return timers.liveness()
-                .failed()
+        return probeFailed("liveness")
                 .then(takes(
                         "instance killed",
-                        timers.stop(),
-                        timers.stop(),
+                        timers.hungStop(),
+                        timers.hungStop(),
                         Stage.DETECT,
                         "liveness terminationGracePeriodSeconds: "
-                                + timers.stop().toSeconds()))
+                                + timers.hungStop().toSeconds()))
                 .then(succeeded(FailureMode.RESTARTED));
     }
 

@@ -22,14 +22,16 @@ public final class FloorTable {
     /** A line for each object and floor, with the faults that have it. */
     public static List<String> of(Configuration configuration) {
         var rows = new ArrayList<List<String>>(List.of(HEADER));
-        for (var formula : configuration.formulas()) {
+        for (var object : configuration.served()) {
+            var formula = configuration.formula(object).orElseThrow();
+            var name = configuration.manifests().uniqueId(object);
             Map<List<String>, List<String>> faults = new LinkedHashMap<>();
             for (var failureMode : FailureMode.values()) {
                 faults.computeIfAbsent(cells(formula, failureMode), none -> new ArrayList<>())
                         .add(failureMode.words());
             }
             faults.forEach((told, which) ->
-                    rows.add(Stream.concat(Stream.of(formula.object(), String.join("; ", which)), told.stream())
+                    rows.add(Stream.concat(Stream.of(name, String.join("; ", which)), told.stream())
                             .toList()));
         }
         return aligned(rows);

@@ -18,19 +18,15 @@ record Probe(String name, ContainerProbe settings) {
         return ContainerProbe.all(pods, name + "Probe").findFirst().map(found -> new Probe(name, found));
     }
 
-    /** A probe of CloudNativePG's or Dragonfly's operator. Both raise the default timeout. */
     static Probe ofOperator(String name, Optional<Yaml> overrides) {
-        var defaults = Yaml.parse(name, "timeoutSeconds: 5");
-        var written = overrides.filter(Yaml::isMapping).orElse(defaults);
-        var complete = written.numberAt("timeoutSeconds").isPresent() ? written : written.patched(defaults);
-        return new Probe(name, new ContainerProbe(complete, complete));
+        return new Probe(name, ContainerProbe.ofOperator(overrides));
     }
 
     Duration period() {
         return Duration.ofSeconds(settings.period());
     }
 
-    /** Until the failure threshold is reached. In the best case a probe starts just as the container hangs. */
+    /** Until the failure threshold is reached. */
     RecoveryTime failed() {
         var setting = name + "Probe: periodSeconds " + settings.period() + ", failureThreshold " + settings.failures();
         if (settings.written().has("tcpSocket")) {
@@ -38,7 +34,7 @@ record Probe(String name, ContainerProbe settings) {
                     name + " probe failed", name + "Probe: tcpSocket, which succeeds even if the process hangs");
         }
         var each = Duration.ofSeconds(Math.max(settings.period(), settings.timeout()));
-        var least = each.multipliedBy(settings.failures() - 1L).plusSeconds(settings.timeout());
+        var least = Duration.ofSeconds(settings.secondsToNoticeHang());
         return RecoveryTime.takes(name + " probe failed", least, least.plus(each), Stage.DETECT, setting);
     }
 }

@@ -1,10 +1,12 @@
 package aeterna.chaos.floor;
 
+import aeterna.chaos.manifest.ContainerVariable;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Stage;
+import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -47,7 +49,7 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
     }
 
     private static Optional<String> variable(PodController workload, String name) {
-        return workload.variable(name).flatMap(variable -> variable.textAt("value"));
+        return workload.variable(name).flatMap(ContainerVariable::value).map(Yaml::text);
     }
 
     @Override

@@ -51,10 +51,15 @@ public record ConfigReference(String field, Yaml name, boolean optional, boolean
                         && !EVERYWHERE.contains(one.name().text()));
     }
 
-    private static Stream<ConfigReference> read(Yaml source, boolean projected) {
+    static Stream<ConfigReference> read(Yaml source, boolean projected) {
         return Stream.of("configMap", "configMapRef", "configMapKeyRef", "secret", "secretRef", "secretKeyRef")
                 .flatMap(field -> source.scalarAt(field, "secretName").or(() -> source.scalarAt(field, "name")).stream()
                         .map(name -> new ConfigReference(field, name, source.isTrue(field, "optional"), projected)));
+    }
+
+    /** The kind and name of the object, such as {@code ConfigMap/app}. */
+    String id() {
+        return kind() + "/" + name.text();
     }
 
     /** The kind of the object. */

@@ -23,6 +23,14 @@ public record ContainerProbe(Yaml container, Yaml written) {
         return container.at(name).map(written -> new ContainerProbe(container, written));
     }
 
+    /** A probe of CloudNativePG's or Dragonfly's operator. Both raise the default timeout. */
+    public static ContainerProbe ofOperator(Optional<Yaml> overrides) {
+        var defaults = Yaml.parse("probe", "timeoutSeconds: 5");
+        var written = overrides.filter(Yaml::isMapping).orElse(defaults);
+        var complete = written.numberAt("timeoutSeconds").isPresent() ? written : written.patched(defaults);
+        return new ContainerProbe(complete, complete);
+    }
+
     /** How long the probes alone can keep a started container from being Ready. */
     public static int secondsToReady(Yaml container) {
         var probes = Stream.concat(of(container, "startupProbe").stream(), of(container, "readinessProbe").stream())
@@ -51,6 +59,11 @@ public record ContainerProbe(Yaml container, Yaml written) {
     /** The seconds until the failure threshold is reached. */
     public int secondsToFail() {
         return period() * failures();
+    }
+
+    /** The same if every check times out, and the first starts just as the container hangs. */
+    public long secondsToNoticeHang() {
+        return Math.max(period(), timeout()) * (failures() - 1L) + timeout();
     }
 
     /** How many seconds it gives a container to start. */

@@ -88,6 +88,13 @@ public class ManifestModel {
         return object.equals(definitions.get(object));
     }
 
+    /** The kind and name of an object, with its namespace if another object has both. */
+    public String uniqueId(Yaml object) {
+        var namespace = KubeObjects.namespace(object);
+        var unique = index.size(type(object) + "/" + KubeObjects.displayName(object), "") < 2;
+        return KubeObjects.id(object) + (unique || namespace.isEmpty() ? "" : " in " + namespace);
+    }
+
     /** The API groups of the input. */
     public Set<String> groups() {
         return groups;

@@ -203,12 +203,9 @@ public record PodController(
         return replicas == 0 && object.is("0", "spec", "replicas");
     }
 
-    /** The first entry of its containers' {@code env} with that name. */
-    public Optional<Yaml> variable(String variable) {
-        return containers().stream()
-                .flatMap(container -> container.listAt("env").stream())
-                .filter(entry -> entry.is(variable, "name"))
-                .findFirst();
+    /** The variable of the first container that has it. */
+    public Optional<ContainerVariable> variable(String variable) {
+        return config.variables().filter(one -> one.name().equals(variable)).findFirst();
     }
 
     /** The number of pods that its autoscalers can reach. KEDA's default maximum is 100. */

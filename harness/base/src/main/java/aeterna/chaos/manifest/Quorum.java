@@ -37,8 +37,8 @@ public record Quorum(String name, String group, int otherVoters) {
 
     /** Members share a list of peers. A replica set's name is often a default, so the Helm release is part of its identity. */
     private static String group(Yaml workload, Yaml pod, PodConfig config) {
-        var settings =
-                pod.listAt("containers").stream().map(Containers::settings).collect(Collectors.joining("\n"));
+        var settings = Stream.concat(pod.listAt("containers").stream().map(Containers::settings), config.settings())
+                .collect(Collectors.joining("\n"));
         var release = workload.textAt("metadata", "labels", "app.kubernetes.io/instance")
                 .orElse("");
         return REPLICA_SET

@@ -26,7 +26,7 @@ final class DraftEnvironment {
 
     DraftEnvironment(ManifestIndex manifests, List<PodController> workloads) {
         this.manifests = manifests;
-        workloads.forEach(workload -> readPod(workload.pod()));
+        workloads.forEach(this::readPod);
     }
 
     Map<String, Variable> variables() {
@@ -67,10 +67,11 @@ final class DraftEnvironment {
         return new Variable(Optional.empty(), Optional.empty(), "", text);
     }
 
-    private void readPod(Yaml pod) {
+    private void readPod(PodController workload) {
+        var pod = workload.pod();
         var texts = new ArrayList<String>();
         PodTemplates.allContainers(pod).forEach(container -> {
-            read(container, pod.listAt("volumes"));
+            read(container, workload);
             texts.add(String.join(" ", container.textListAt("command")) + " "
                     + String.join(" ", container.textListAt("args")));
         });
@@ -92,24 +93,20 @@ final class DraftEnvironment {
                 .forEach(lines::add);
     }
 
-    private void read(Yaml container, List<Yaml> volumes) {
+    private void read(Yaml container, PodController workload) {
+        var volumes = workload.pod().listAt("volumes");
         var own = new LinkedHashMap<String, Variable>();
-        for (var from : container.listAt("envFrom")) {
-            var prefix = from.textAt("prefix").orElse("");
-            from.textAt("secretRef", "name").ifPresent(name -> readAll("Secret", name, prefix, own));
-            from.textAt("configMapRef", "name").ifPresent(name -> readAll("ConfigMap", name, prefix, own));
-        }
-        for (var variable : container.listAt("env")) {
-            var literal = variable.textAt("value");
+        workload.config().definitions(container).forEach(variable -> {
+            var literal = variable.value().map(Yaml::text);
             own.put(
-                    variable.textAt("name").orElse(""),
-                    reference(variable, "secretKeyRef", "Secret")
-                            .or(() -> reference(variable, "configMapKeyRef", "ConfigMap"))
+                    variable.name(),
+                    variable.source()
+                            .map(source -> entry(source.kind(), source.name().text(), variable.key()))
                             .or(() -> literal.map(ALIAS::matcher)
                                     .filter(alias -> alias.matches())
                                     .map(alias -> own.get(alias.group(1))))
                             .orElse(unstored(literal.filter(text -> !text.contains("$(")))));
-        }
+        });
         own.forEach((name, variable) -> {
             if (name.endsWith("_FILE")) {
                 variable.text()
@@ -120,17 +117,6 @@ final class DraftEnvironment {
                 variables.putIfAbsent(name, variable);
             }
         });
-    }
-
-    private void readAll(String kind, String name, String prefix, Map<String, Variable> into) {
-        manifests.data(kind, name).keySet().forEach(key -> into.put(prefix + key, entry(kind, name, key)));
-    }
-
-    private Optional<Variable> reference(Yaml variable, String field, String kind) {
-        return variable.at("valueFrom", field)
-                .flatMap(reference -> reference
-                        .textAt("name")
-                        .map(name -> entry(kind, name, reference.textAt("key").orElse(""))));
     }
 
     /** The Secret key behind a file, for variables such as {@code POSTGRES_PASSWORD_FILE}. */

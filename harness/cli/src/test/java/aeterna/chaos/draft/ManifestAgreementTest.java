@@ -6,6 +6,7 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.plan.CustomFaults;
 import aeterna.chaos.floor.Configuration;
+import aeterna.chaos.floor.FloorTable;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.model.FailureMode;
@@ -131,6 +132,68 @@ class ManifestAgreementTest {
         } catch (Problem refused) {
             return refused.getMessage();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    env: [{name: QDRANT__CLUSTER__ENABLED, value: "true"}]                                                        | true
+    env: [{name: QDRANT__CLUSTER__ENABLED, valueFrom: {configMapKeyRef: {name: db, key: CLUSTER__ENABLED}}}]      | true
+    envFrom: [{prefix: QDRANT__, configMapRef: {name: db}}]                                                       | true
+    envFrom: [{prefix: QDRANT__, configMapRef: {name: db}}], env: [{name: QDRANT__CLUSTER__ENABLED, value: "false"}] | false
+    """)
+    void aVariableCountsWhereverItIsDefined(String variables, boolean clustered) {
+        var objects = Yaml.parseAll("app.yaml", """
+        {apiVersion: v1, kind: ConfigMap, metadata: {name: db}, data: {CLUSTER__ENABLED: "true"}}
+        ---
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: db}
+        spec: {replicas: 3, template: {spec: {containers: [{name: db, image: qdrant/qdrant, %s}]}}}
+        """.formatted(variables));
+        var audited = Manifests.of(objects, TOPOLOGY);
+        var pods = audited.podControllers().get(0);
+        var floor = new Configuration(audited, StackDraftTest.TUNED)
+                .formula(pods)
+                .after(FailureMode.ABRUPT)
+                .least();
+        var index = ManifestIndex.byNamespace(objects, "shop").get("shop");
+        var drafted = new DraftEnvironment(index, index.podControllers()).variable("QDRANT__CLUSTER__ENABLED");
+
+        assertThat(pods.quorum().isPresent()).isEqualTo(clustered);
+        assertThat(floor.total()).hasMillis(clustered ? 1_800 : 0);
+        assertThat(drafted.orElseThrow().text()).contains(String.valueOf(clustered));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    number: 1                                | false
+    number: 2                                | true
+    number: 2, dataDurability: preferred     | false
+    number: 2, standbyNamesPost: [remote]    | false
+    number: 1, maxStandbyNamesFromCluster: 1 | false
+    number: 1, maxStandbyNamesFromCluster: 0 | true
+    """)
+    void writesStopOnlyIfNoOtherStandbyCanConfirm(String synchronous, boolean writesStop) {
+        var cluster = Yaml.parse("db.yaml", """
+        apiVersion: postgresql.cnpg.io/v1
+        kind: Cluster
+        metadata: {name: db}
+        spec: {instances: 3, postgresql: {synchronous: {method: any, %s}}}
+        """.formatted(synchronous));
+        var formula = new Configuration(Manifests.of(List.of(cluster), TOPOLOGY), StackDraftTest.TUNED)
+                .formula(cluster)
+                .orElseThrow();
+
+        assertThat(formula.afterFollowerFailure(FailureMode.SILENT).least().never())
+                .isEqualTo(writesStop);
+    }
+
+    @Test
+    void floorsTellNamesakesApart() {
+        var objects = objects(Path.of("harness/cli/src/test/resources/manifests/autoscaler-of-namesake.yaml"));
+        var table = FloorTable.of(new Configuration(Manifests.of(objects, TOPOLOGY), StackDraftTest.TUNED));
+
+        assertThat(String.join("\n", table)).contains("Deployment/web in shop", "Deployment/web in admin");
     }
 
     @ParameterizedTest

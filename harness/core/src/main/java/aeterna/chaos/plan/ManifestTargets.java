@@ -153,16 +153,11 @@ record ManifestTargets(
         var labels = new HashMap<>(labels(target));
         labels.keySet()
                 .removeIf(key -> all.stream().noneMatch(pods -> pods.labels().containsKey(key)));
-        return (target.role() == TargetRole.SERVICE && service(target).isEmpty() && !podsMayCreateServices())
+        return (target.role() == TargetRole.SERVICE && service(target).isEmpty() && !manifests.grantRoles())
                 || (target.role() == TargetRole.WORKLOAD
                         && (target.namespace().isPresent() || isNamedAnywhere(target))
                         && all.stream().noneMatch(pods -> pods.name().equals(target.name())))
                 || all.stream().noneMatch(pods -> pods.matches(Selector.ofLabels(labels)));
-    }
-
-    private boolean podsMayCreateServices() {
-        return manifests.objects().stream()
-                .anyMatch(object -> object.is("RoleBinding", "kind") || object.is("ClusterRoleBinding", "kind"));
     }
 
     private void checkSides(FaultSpec fault, Yaml place) {

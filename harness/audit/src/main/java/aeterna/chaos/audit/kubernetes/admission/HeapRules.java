@@ -41,7 +41,7 @@ public final class HeapRules {
                         .textAt("resources", "limits", "memory")
                         .or(() -> pods.pod().textAt("resources", "limits", "memory"))
                         .flatMap(ByteSize::ofQuantity)
-                        .ifPresent(limit -> heap(new ContainerConfig(container, pods, manifests))
+                        .ifPresent(limit -> heap(new ContainerConfig(container, pods))
                                 .filter(heap -> heap.size().fills(limit))
                                 .ifPresent(heap -> findings.at(
                                         heap.place(),

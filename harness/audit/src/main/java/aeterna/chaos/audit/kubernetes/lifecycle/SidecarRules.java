@@ -50,7 +50,7 @@ public final class SidecarRules {
                     || DataStore.of(application).isPresent()) {
                 continue;
             }
-            var config = new ContainerConfig(application, pods, manifests);
+            var config = new ContainerConfig(application, pods);
             pods.containers().stream()
                     .filter(sidecar -> TerminationRules.sleepSeconds(sidecar) < serves
                             && !mayWait(sidecar)

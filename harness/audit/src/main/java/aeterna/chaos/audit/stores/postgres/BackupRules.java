@@ -9,7 +9,6 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
-import java.util.Optional;
 
 /** The rules for CloudNativePG's backups. */
 public final class BackupRules {
@@ -90,7 +89,8 @@ public final class BackupRules {
 
     private static void archiveWithoutBackup(PostgresCluster cluster, Manifests manifests, Findings findings) {
         var backups = manifests.usersOf(cluster.object(), OperatorKind.CNPG_SCHEDULED_BACKUP);
-        archive(cluster)
+        cluster.settings()
+                .archive()
                 .filter(archive -> backups.findAny().isEmpty())
                 .ifPresent(archive -> findings.at(
                         archive,
@@ -114,13 +114,5 @@ spec:
                         YamlText.of(cluster.name()),
                         namespace.isEmpty() ? "" : ", namespace: " + YamlText.of(namespace),
                         YamlText.of(plugin));
-    }
-
-    private static Optional<Yaml> archive(PostgresCluster cluster) {
-        return cluster.spec()
-                .at("backup", "barmanObjectStore")
-                .or(() -> cluster.spec().listAt("plugins").stream()
-                        .filter(plugin -> plugin.isTrue("isWALArchiver"))
-                        .findFirst());
     }
 }

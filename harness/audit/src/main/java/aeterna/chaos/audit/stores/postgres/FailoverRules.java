@@ -6,6 +6,7 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.manifest.TimerText;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 
 /** The rules for the timers and probes of a CloudNativePG failover. */
@@ -28,14 +29,16 @@ public final class FailoverRules {
     private static final double MIN_RECEIVER_TIMEOUT = PostgresCluster.SILENT_NODE_NOTICED + 3.5;
 
     private static void shortWalReceiverTimeout(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        // The operator's default.
-        var timeout = cluster.parameter("wal_receiver_timeout").orElse("5s");
-        var seconds = TimerText.seconds(timeout, 0.001);
-        if (cluster.confirming() > 0 && seconds.isPresent() && seconds.get() < MIN_RECEIVER_TIMEOUT) {
+        var timeout = cluster.settings().walTimer("wal_receiver_timeout");
+        var unreadable = cluster.parameter("wal_receiver_timeout")
+                .filter(text -> TimerText.seconds(text, 1).isEmpty());
+        if (cluster.settings().confirming() > 0
+                && unreadable.isEmpty()
+                && timeout.toMillis() / 1e3 < MIN_RECEIVER_TIMEOUT) {
             findings.at(
                     cluster.place("postgresql", "parameters", "wal_receiver_timeout"),
                     cluster.id(),
-                    "standbys reconnect to the -rw Service after " + timeout
+                    "standbys reconnect to the -rw Service after " + Words.of(timeout)
                             + " (wal_receiver_timeout), and it routes to a frozen primary for at least "
                             + PostgresCluster.SILENT_NODE_NOTICED + " s",
                     "spec: {postgresql: {parameters: {wal_receiver_timeout: 60s}}}");
@@ -78,9 +81,7 @@ public final class FailoverRules {
             Rule.forEach(PostgresCluster::of, FailoverRules::slowPrimaryReadinessProbe));
 
     private static void slowPrimaryReadinessProbe(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var timeout = cluster.seconds(5, "probes", "readiness", "timeoutSeconds");
-        var period = Math.max(timeout, cluster.seconds(10, "probes", "readiness", "periodSeconds"));
-        var noticed = period * (cluster.seconds(3, "probes", "readiness", "failureThreshold") - 1) + timeout;
+        var noticed = cluster.settings().probe("readiness").secondsToNoticeHang();
         // Another rule reports a longer lease.
         var whole = noticed + Math.min(cluster.lease(), PostgresCluster.SILENT_NODE_NOTICED) + PostgresCluster.WORK;
         if (cluster.instances() > 1 && whole > PostgresCluster.PROMISED) {
@@ -108,8 +109,8 @@ public final class FailoverRules {
     private static final int MAX_STOP_DELAY = 300;
 
     private static void longStopDelay(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var stop = cluster.seconds(1800, "stopDelay");
-        var switchover = cluster.seconds(3600, "switchoverDelay");
+        var stop = cluster.settings().stopDelay().toSeconds();
+        var switchover = cluster.settings().switchoverDelay().toSeconds();
         if (cluster.instances() > 1 && Math.max(stop, switchover) > MAX_STOP_DELAY) {
             findings.at(
                     stop > MAX_STOP_DELAY ? cluster.place("stopDelay") : cluster.place("switchoverDelay"),
@@ -155,7 +156,7 @@ public final class FailoverRules {
     private static final int MAX_FAILOVER_DELAY = 1;
 
     private static void failoverDelayed(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var delay = cluster.seconds(0, "failoverDelay");
+        var delay = cluster.settings().failoverDelay().toSeconds();
         if (delay > MAX_FAILOVER_DELAY) {
             findings.at(
                     cluster.place("failoverDelay"),

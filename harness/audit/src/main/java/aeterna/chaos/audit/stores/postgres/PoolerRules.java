@@ -11,6 +11,7 @@ import aeterna.chaos.manifest.NamespaceIndex;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.PostgresSettings;
 import aeterna.chaos.yaml.Yaml;
 import java.util.regex.Pattern;
 
@@ -89,7 +90,7 @@ public final class PoolerRules {
     private static final int MAX_SMART_SHUTDOWN = 10;
 
     private static void shutdownWaitsForPooler(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var waits = cluster.seconds(180, "smartShutdownTimeout");
+        var waits = cluster.settings().smartShutdown().toSeconds();
         var poolers = manifests.usersOf(cluster.object(), OperatorKind.CNPG_POOLER);
         if (waits > MAX_SMART_SHUTDOWN && poolers.findAny().isPresent()) {
             findings.at(
@@ -115,9 +116,7 @@ public final class PoolerRules {
     private static final int MAX_LOGIN_RETRY = 5;
 
     private static void longPoolerLoginRetry(Yaml pooler, Manifests manifests, Findings findings) {
-        // PgBouncer's default.
-        var pause = pooler.numberAt("spec", "pgbouncer", "parameters", "server_login_retry")
-                .orElse(15);
+        var pause = PostgresSettings.poolerTimer(pooler, "server_login_retry").toSeconds();
         if (pause > MAX_LOGIN_RETRY) {
             findings.at(
                     pooler.atOrSelf("spec", "pgbouncer", "parameters", "server_login_retry"),

@@ -32,10 +32,9 @@ public final class StandbyRules {
 
     private static void allStandbysSynchronous(Manifests manifests, Findings findings) {
         for (var cluster : PostgresCluster.of(manifests)) {
-            var confirming = cluster.confirming();
-            var standbys = standbys(cluster);
-            var required = !cluster.spec().is("preferred", "postgresql", "synchronous", "dataDurability");
-            if (confirming > 0 && confirming >= standbys && required) {
+            var confirming = cluster.settings().confirming();
+            var standbys = cluster.settings().standbys();
+            if (cluster.settings().needsEveryStandby()) {
                 findings.unless(cluster.pods(manifests).flatMap(PodController::replicasDoubt))
                         .at(
                                 cluster.place("postgresql", "synchronous", "number"),
@@ -55,20 +54,6 @@ public final class StandbyRules {
                                                 : standbys > 1));
             }
         }
-    }
-
-    /** The cluster's own standbys, plus the additional ones that it names. */
-    private static int standbys(PostgresCluster cluster) {
-        var own = Math.min(
-                cluster.instances() - 1,
-                cluster.seconds(Integer.MAX_VALUE, "postgresql", "synchronous", "maxStandbyNamesFromCluster"));
-        return own
-                + cluster.spec()
-                        .listAt("postgresql", "synchronous", "standbyNamesPre")
-                        .size()
-                + cluster.spec()
-                        .listAt("postgresql", "synchronous", "standbyNamesPost")
-                        .size();
     }
 
     /** A hand-written synchronous_standby_names in a CloudNativePG cluster. */
@@ -138,7 +123,8 @@ public final class StandbyRules {
 
     private static void asynchronousCommits(PostgresCluster cluster, Manifests manifests, Findings findings) {
         if (cluster.instances() > 1 && cluster.takesWrites()) {
-            var none = cluster.synchronous().isEmpty() && cluster.seconds(0, "maxSyncReplicas") == 0;
+            var none = cluster.synchronous().isEmpty()
+                    && cluster.spec().numberAt("maxSyncReplicas").orElse(0) == 0;
             var commit = cluster.parameter("synchronous_commit").filter(LOCAL_COMMIT::contains);
             if (none) {
                 findings.at(
@@ -175,7 +161,7 @@ public final class StandbyRules {
             Rule.forEach(PostgresCluster::of, StandbyRules::laggingStandbyPromoted));
 
     private static void laggingStandbyPromoted(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var confirming = cluster.confirming();
+        var confirming = cluster.settings().confirming();
         var asks = cluster.spec()
                 .at("postgresql", "synchronous", "failoverQuorum")
                 .or(() -> cluster.object().at("metadata", "annotations", "alpha.cnpg.io/failoverQuorum"))
@@ -201,7 +187,7 @@ public final class StandbyRules {
             Rule.forEach(PostgresCluster::of, StandbyRules::synchronousStandbysInOneZone));
 
     private static void synchronousStandbysInOneZone(PostgresCluster cluster, Manifests manifests, Findings findings) {
-        var confirming = cluster.confirming();
+        var confirming = cluster.settings().confirming();
         cluster.pods(manifests).stream()
                 .mapToInt(made -> made.maxPodsPerZone(manifests.topology()))
                 // Another rule reports a zone that holds half of the instances.

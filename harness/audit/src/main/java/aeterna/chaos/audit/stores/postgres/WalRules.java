@@ -61,7 +61,7 @@ public final class WalRules {
                         .filter(DataStore.POSTGRESQL::runsIn)
                         .forEach(container -> largestVolume(pods, manifests)
                                 .ifPresent(volume -> compare(
-                                        parameters(new ContainerConfig(container, pods, manifests)),
+                                        parameters(new ContainerConfig(container, pods)),
                                         volume,
                                         pods.id(),
                                         findings.of(pods)))));

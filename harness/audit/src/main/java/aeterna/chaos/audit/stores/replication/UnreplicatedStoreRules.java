@@ -4,7 +4,6 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.ContainerConfig;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.Containers;
@@ -102,8 +101,7 @@ public final class UnreplicatedStoreRules {
                 || !pods.isLongRunning()
                 || pods.containers().stream().noneMatch(known.store()::runsIn)
                 || known.replication().matcher(pods.pod().scalarText()).find()
-                || pods.config().contains(known.replication())
-                || hasVariable(known.replication(), pods, manifests)) {
+                || pods.config().contains(known.replication())) {
             return;
         }
         manifests.selecting("Service", pods).stream()
@@ -126,13 +124,6 @@ public final class UnreplicatedStoreRules {
                                 pods.id(),
                                 "Service " + KubeObjects.displayName(service) + " balances over " + pods.replicas()
                                         + " " + plural + " that are not configured to replicate"));
-    }
-
-    /** With {@code envFrom}, the name of a setting is a key of a ConfigMap. */
-    private static boolean hasVariable(Pattern name, PodController pods, Manifests manifests) {
-        return pods.containers().stream()
-                .flatMap(container -> new ContainerConfig(container, pods, manifests).variables().keySet().stream())
-                .anyMatch(name.asPredicate());
     }
 
     /** False for a store that is a sidecar of the application behind the Service. */

@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.stores.settings;
 
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.manifest.ContainerVariable;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
@@ -39,7 +40,7 @@ public record OpalServers(PodController pods) {
 
     /** The setting of the broadcast channel between the servers. */
     public Optional<Yaml> backbone() {
-        return pods.variable(BACKBONE).map(variable -> variable.atOrSelf("value"));
+        return pods.variable(BACKBONE).map(variable -> variable.value().orElse(variable.entry()));
     }
 
     /** True when a ConfigMap or Secret as a whole is part of the environment. */
@@ -51,7 +52,8 @@ public record OpalServers(PodController pods) {
     public int processes() {
         return pods.replicas()
                 * pods.variable("UVICORN_NUM_WORKERS")
-                        .flatMap(variable -> variable.numberAt("value"))
+                        .flatMap(ContainerVariable::value)
+                        .flatMap(Yaml::numberAt)
                         .orElse(1);
     }
 }

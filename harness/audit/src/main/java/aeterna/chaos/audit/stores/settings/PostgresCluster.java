@@ -4,13 +4,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.PostgresSettings;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A CloudNativePG cluster, with the operator's defaults for missing settings.
+ * A CloudNativePG cluster under audit.
  *
  * @param object the resource
  * @param id such as {@code Cluster/db}
@@ -46,8 +47,12 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
         return spec.at(path).orElse(object);
     }
 
+    public PostgresSettings settings() {
+        return new PostgresSettings(object);
+    }
+
     public int instances() {
-        return spec.numberAt("instances").orElse(1);
+        return settings().instances();
     }
 
     /** False for a replica cluster. */
@@ -60,19 +65,10 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
         return spec.at("postgresql", "synchronous");
     }
 
-    /** How many standbys confirm each commit. */
-    public int confirming() {
-        return synchronous().flatMap(sync -> sync.numberAt("number")).orElse(0);
-    }
-
     /** The seconds until another instance can take the lease of a crashed primary. */
-    public int lease() {
-        var retry = Math.max(1, seconds(2, "primaryLease", "retryPeriodSeconds"));
-        return (seconds(15, "primaryLease", "leaseDurationSeconds") + retry - 1) / retry * retry;
-    }
-
-    public int seconds(int otherwise, String... path) {
-        return spec.numberAt(path).orElse(otherwise);
+    public long lease() {
+        var retry = Math.max(1, settings().leaseRetry().toSeconds());
+        return (settings().lease().toSeconds() + retry - 1) / retry * retry;
     }
 
     /** The volume that holds the WAL. */

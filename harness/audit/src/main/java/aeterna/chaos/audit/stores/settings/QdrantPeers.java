@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.stores.settings;
 
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.manifest.ContainerVariable;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.yaml.Yaml;
@@ -45,7 +46,7 @@ public record QdrantPeers(PodController pods, List<Yaml> values) {
     public Optional<Yaml> setting(String... path) {
         var name = PREFIX + String.join("__", path).toUpperCase(Locale.ROOT);
         return pods.variable(name)
-                .flatMap(variable -> variable.at("value"))
+                .flatMap(ContainerVariable::value)
                 .or(() -> Stream.concat(
                                 values.stream(),
                                 pods.config().texts().stream()
