@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Node;
+import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Verdict;
@@ -102,6 +104,35 @@ class PodPromisesTest {
         var promise = Promises.rescheduledWithin(Duration.ofSeconds(60), List.of("web"));
         assertThatIs(promise, Verdict.HELD, "none of these pods ran on an affected node");
         assertThat(promise.judge(histories.history()).measured()).isEmpty();
+    }
+
+    @Test
+    void aPodThatWasNotReadyMustBeReplacedToo() {
+        api(0, "e", "node-1", false, false)
+                .hit()
+                .api(20, "d", "node-4", true, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 3 of 4 pods Ready");
+        assertThat(whole(60).hold(histories.history())).hasSeconds(60);
+    }
+
+    @Test
+    void aPodThatHadEndedNeedsNoReplacement() {
+        histories.add(new Diagnostic.PodStateSeen(0, "x/e", "e", "", PodState.of(PodState.PodStep.ENDED)));
+        api(0, "e", "node-1", false, false)
+                .hit()
+                .api(20, "d", "node-4", true, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.HELD, "api had all 3 pods Ready");
+    }
+
+    @Test
+    void anotherPodThatBecomesReadyIsNoReplacement() {
+        api(0, "e", "node-2", false, false)
+                .hit()
+                .api(20, "e", "node-2", true, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 pods Ready");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package aeterna.chaos.model;
 
 import aeterna.chaos.model.Entry.PodSeen;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +37,6 @@ public record Pods(Map<String, PodSeen> byUid) {
         return byUid.values().stream()
                 .filter(pod -> workload(pod).equals(workload) && pod.ready())
                 .toList();
-    }
-
-    /** The number of the workload's Ready pods outside these nodes. */
-    public int readyOff(Collection<String> nodes, String workload) {
-        return (int) ready(workload).stream()
-                .filter(pod -> !nodes.contains(pod.node()))
-                .count();
     }
 
     /** The names of the selected pods, in order. */

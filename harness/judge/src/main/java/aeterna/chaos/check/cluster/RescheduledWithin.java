@@ -1,9 +1,11 @@
 package aeterna.chaos.check.cluster;
 
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Judges when the workloads regained their number of Ready pods on unaffected nodes. The time counts from the injection, and the
@@ -19,6 +22,37 @@ import java.util.Set;
 public record RescheduledWithin(Duration within, List<String> workloads) implements DeadlinePromise, WatchPromise {
     public RescheduledWithin {
         workloads = List.copyOf(workloads);
+    }
+
+    /**
+     * How many Ready pods a workload needs outside the affected nodes. A pod on such a node must be replaced, Ready or not.
+     *
+     * @param ignored the UIDs of the other pods that were not Ready. They replace nothing if they become Ready
+     */
+    private record Goal(String workload, Set<String> hit, int number, Set<String> ignored) {
+        static Goal of(History history, Entry.Injecting injection, String workload) {
+            Set<String> hit = injection.planned().hit().nodes();
+            var ended = history.all(Diagnostic.PodStateSeen.class)
+                    .filter(pod -> pod.at() <= injection.at() && pod.state().step() == PodState.PodStep.ENDED)
+                    .map(Diagnostic.PodStateSeen::uid)
+                    .collect(Collectors.toSet());
+            var needed = Pods.at(history, injection.at()).byUid().values().stream()
+                    .filter(pod -> Pods.workload(pod).equals(workload) && !ended.contains(pod.uid()))
+                    .collect(Collectors.partitioningBy(
+                            pod -> pod.ready() || hit.contains(pod.node()),
+                            Collectors.mapping(Entry.PodSeen::uid, Collectors.toSet())));
+            return new Goal(workload, hit, needed.get(true).size(), needed.get(false));
+        }
+
+        long ready(Pods pods) {
+            return pods.ready(workload).stream()
+                    .filter(pod -> !hit.contains(pod.node()) && !ignored.contains(pod.uid()))
+                    .count();
+        }
+
+        boolean reachedBy(Pods pods) {
+            return ready(pods) >= number;
+        }
     }
 
     @Override
@@ -30,11 +64,9 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     @Override
     public Duration hold(History soFar) {
         var done = soFar.first(Entry.Injecting.class).filter(act -> {
-            var before = Pods.at(soFar, act.at());
             var now = Pods.at(soFar, Long.MAX_VALUE);
             return workloads.stream()
-                    .allMatch(workload -> now.readyOff(act.planned().hit().nodes(), workload)
-                            >= before.ready(workload).size());
+                    .allMatch(workload -> Goal.of(soFar, act, workload).reachedBy(now));
         });
         return done.isPresent() ? Duration.ZERO : within;
     }
@@ -51,24 +83,23 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             return Finding.of(this, Verdict.VOID, "no node was hit");
         }
         var from = act.get().at();
-        Set<String> hit = act.get().planned().hit().nodes();
         var until = history.healedAt().orElse(history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE));
         var before = Pods.at(history, from);
         var latest = Duration.ZERO;
         var last = "none of these pods ran on an affected node";
         for (var workload : workloads) {
-            var number = before.ready(workload).size();
-            if (number == 0) {
+            if (before.ready(workload).isEmpty()) {
                 return Finding.of(this, Verdict.VOID, "no pod of " + workload + " was Ready before the fault");
             }
-            var whole = rescheduledAt(history, workload, number, hit, from, until);
+            var goal = Goal.of(history, act.get(), workload);
+            var whole = rescheduledAt(history, goal, from, until);
             if (whole.isEmpty()) {
-                return never(history, workload, number, hit, Duration.ofNanos(until - from));
+                return never(history, goal, Duration.ofNanos(until - from));
             }
             var took = Duration.ofNanos(whole.getAsLong() - from);
             if (took.compareTo(latest) > 0) {
                 latest = took;
-                last = workload + " had all " + number + " pods Ready on other nodes after " + Words.of(took)
+                last = workload + " had all " + goal.number() + " pods Ready on other nodes after " + Words.of(took)
                         + ", promised " + Words.of(within);
             }
         }
@@ -76,15 +107,14 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
     }
 
-    private static OptionalLong rescheduledAt(
-            History history, String workload, int number, Set<String> hit, long from, long until) {
+    private static OptionalLong rescheduledAt(History history, Goal goal, long from, long until) {
         var pods = Pods.at(history, from);
-        if (pods.readyOff(hit, workload) >= number) {
+        if (goal.reachedBy(pods)) {
             return OptionalLong.of(from);
         }
         for (var seen : Pods.changes(history, from, until)) {
             pods.apply(seen);
-            if (pods.readyOff(hit, workload) >= number) {
+            if (goal.reachedBy(pods)) {
                 return OptionalLong.of(seen.at());
             }
         }
@@ -92,11 +122,11 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     }
 
     /** For pods that are still missing, the time is a lower bound. Unschedulable pods have no time. */
-    private Finding never(History history, String workload, int number, Set<String> hit, Duration observed) {
+    private Finding never(History history, Goal goal, Duration observed) {
         var pods = Pods.at(history, history.injectedAt().orElse(0) + observed.toNanos());
         var unscheduled = pods.names(
-                pod -> Pods.workload(pod).equals(workload) && pod.node().isEmpty());
-        var because = workload + " had " + pods.readyOff(hit, workload) + " of " + number
+                pod -> Pods.workload(pod).equals(goal.workload()) && pod.node().isEmpty());
+        var because = goal.workload() + " had " + goal.ready(pods) + " of " + goal.number()
                 + " pods Ready on other nodes when the fault ended, after " + Words.of(observed)
                 + (unscheduled.isEmpty() ? "" : "; not scheduled: " + String.join(", ", unscheduled));
         return unscheduled.isEmpty() ? neverHappened(observed, because) : neverHappenedUntimed(observed, because);
