@@ -33,9 +33,10 @@ final class ErrorBursts {
         var open = new Burst[ODDS.size()];
         for (var i = 0; i < bad.length; i++) {
             var before = best;
+            var threshold = threshold(bad[i], background);
             for (var level = 0; level < open.length; level++) {
                 var evidence = i == 0 ? 0 : evidence(bad[i] - bad[i - 1], ODDS.get(level), background, budget);
-                var cost = level == open.length - 1 && expected.test(bad[i]) ? 0 : threshold(bad[i], background);
+                var cost = level == open.length - 1 && expected.test(bad[i]) ? 0 : threshold;
                 // The last error of a burst can begin the next one, as a single error can.
                 // Otherwise an outage would get a better verdict than that single error.
                 if (before.earlier() != null && before.last() == i - 1) {

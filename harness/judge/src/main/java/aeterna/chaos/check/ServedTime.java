@@ -8,6 +8,7 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,9 @@ public final class ServedTime {
     private final double background;
     private final List<Unserved> disruptions = new ArrayList<>();
 
+    /** The indexes, among the bad requests, of those in a disruption. Disruptions only grow, so no index is ever cleared. */
+    private final BitSet disrupted = new BitSet();
+
     /** The bad requests outside the disruptions, in order. */
     private final List<Op> strays;
 
@@ -86,7 +90,10 @@ public final class ServedTime {
         var afterBursts = addBursts(numbers, bad, events);
         var afterGaps = addGaps(numbers, bad, events);
         var later = bad.subList(Math.max(afterBursts, afterGaps), bad.size());
-        strays = outsideDisruptions(bad);
+        strays = IntStream.range(0, bad.size())
+                .filter(index -> !disrupted.get(index))
+                .mapToObj(bad::get)
+                .toList();
         budgetRestoredAt = whenBudgetCovers(later, began.at());
         lastOverBudget = lastOverBudget(later, fault);
     }
@@ -116,6 +123,7 @@ public final class ServedTime {
                     first = burst.first();
                 }
                 next = burst.last() + 1;
+                disrupted.set(first, next);
                 add(requests.spanning(numbers[first], numbers[burst.last()]), bad.subList(first, next));
             }
         }
@@ -138,12 +146,6 @@ public final class ServedTime {
             next = Math.max(next, addGap(numbers, bad, reads));
         }
         return next;
-    }
-
-    private List<Op> outsideDisruptions(List<Op> bad) {
-        var disrupted =
-                disruptions.stream().flatMap(each -> each.bad().stream()).collect(Collectors.toSet());
-        return bad.stream().filter(op -> !disrupted.contains(op)).toList();
     }
 
     /** Each bad request uses the budget of a share of one window, after those before it have used theirs. */
@@ -224,6 +226,7 @@ public final class ServedTime {
                 requests.evident(bad.get(first)),
                 proof,
                 confirmed));
+        disrupted.set(first, last + 1);
         disruptions.sort(Comparator.comparingLong(Unserved::began));
         return last + 1;
     }
