@@ -239,6 +239,14 @@ class ConsoleResultsTest {
     }
 
     @Test
+    void footnotesAreListedInAscendingOrder() {
+        var shared = new RunEvent.NotTested(1, "proves connections only");
+        var own = new RunEvent.NotTested(1, "has no volume");
+        assertThat(Printed.of(List.of(history("a", recovery(1), shared), history("b", recovery(1), own, shared))))
+                .contains("see [1] [2]", "[2] has no volume");
+    }
+
+    @Test
     void statisticsNeedSeveralTrials() {
         var first = history("a", new Trial(1, 2, 1), recovery(1_000));
         var second = history("a", new Trial(2, 2, 1), recovery(3_000));

@@ -138,6 +138,13 @@ public record Attribution(Outage outage, List<Share> shares) {
             return "requests kept failing for " + Words.of(dominant.took()) + " after the last observed change: "
                     + shares.get(shares.size() - 2).end();
         }
+        // Without a timer or a later stage, nothing shows that the recovery waited for this change.
+        if (shares.size() == 2
+                && dominant.stages().equals(Set.of(Stage.DETECT))
+                && dominant.timers().isEmpty()) {
+            return "no failover was observed, and the first change came after " + Words.of(dominant.took()) + ": "
+                    + dominant.end();
+        }
         // Several stages share a part if nothing marked the border between them, so not all of them need have taken
         // place.
         var took = " took " + Words.of(dominant.took())

@@ -109,6 +109,15 @@ class AttributionTest {
     }
 
     @Test
+    void aChangeFromWhichNothingFollowsIsNotCalledDetection() {
+        before();
+        histories.pod(50_000, "aeterna/postgres-1", "u1", 0, "StatefulSet/x", false, false);
+        assertThat(split(56))
+                .hasToString(
+                        "no failover was observed, and the first change came after 40.1 s: postgres-1 was not Ready");
+    }
+
+    @Test
     void othersAndWhatComesAfterTheOutageAreNoSigns() {
         before().route(11, "other", "qdrant-2").route(17, "postgres-rw", "postgres-2");
         role(11, "postgres", "postgres-1", "primary", "replica").role(12, "qdrant", "qdrant-0", "follower", "");

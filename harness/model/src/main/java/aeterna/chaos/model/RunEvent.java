@@ -75,11 +75,12 @@ public sealed interface RunEvent extends Entry {
      * @param needed how many CPUs the load and a failover need together
      */
     record CpuShortage(long at, int cpus, double idle, int needed, ShortageResponse response) implements RunEvent {
-        /** Such as {@code 0.2 of the host's 2 CPUs were idle before the fault, and this load needs about 3 CPUs}. */
+        /** The idle and the needed CPUs, for messages. */
         public String statement() {
             return String.format(
                     Locale.ROOT,
-                    "%.1f of the host's %d CPUs were idle before the fault, and this load needs about %d CPUs",
+                    "%.1f of the host's %d CPUs were idle before the fault; with the fault and a failover, this load needs"
+                            + " about %d CPUs",
                     idle,
                     cpus,
                     needed);

@@ -134,7 +134,9 @@ public final class ConsoleResults {
         }
         VerdictConditions.timersInBrief(history).ifPresent(tags::add);
         var marks = VerdictConditions.notesWithoutTimers(history).stream()
-                .map(this::mark)
+                .map(this::number)
+                .sorted()
+                .map(number -> "[" + number + "]")
                 .collect(Collectors.joining(" "));
         if (!marks.isEmpty()) {
             tags.add("see " + marks);
@@ -149,11 +151,11 @@ public final class ConsoleResults {
                 : List.of(judged.reason().code());
     }
 
-    private String mark(String note) {
+    private int number(String note) {
         if (!footnotes.contains(note)) {
             footnotes.add(note);
         }
-        return "[" + (footnotes.indexOf(note) + 1) + "]";
+        return footnotes.indexOf(note) + 1;
     }
 
     /** Prints the results that are still missing, then the conditions and the statistics. */
@@ -173,7 +175,7 @@ public final class ConsoleResults {
             print("");
         }
         for (var note : footnotes) {
-            layout.hanging(mark(note) + " ", TextStyle.FAINT, note).forEach(this::print);
+            layout.hanging("[" + number(note) + "] ", TextStyle.FAINT, note).forEach(this::print);
         }
         var conditions =
                 verbose ? VerdictConditions.of(report.histories()) : VerdictConditions.inBrief(report.histories());
