@@ -265,6 +265,16 @@ class RequirementsTest {
     }
 
     @Test
+    void aHeldTrialWithoutATimeIsLeftOutOfTheMean() throws IOException {
+        baseline(new JudgedTrials("before", "Db.a").recovered(10_000));
+        var now = trials("Db.a");
+        now.trial(now.recovery(Verdict.HELD, Optional.empty()));
+
+        assertThat(failover(now).change().measuredMs()).isNull();
+        assertThat(failover(now.recovered(12_000)).change().measuredMs()).isEqualTo(12_000);
+    }
+
+    @Test
     void saysWhyItComparesNothing() throws IOException {
         assertNotCompared("no baseline");
         baseline(new JudgedTrials("before", "Db.a").under("offline", "stock").recovered(1));

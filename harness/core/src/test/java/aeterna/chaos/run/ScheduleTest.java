@@ -135,6 +135,16 @@ class ScheduleTest extends RunnerRig {
     }
 
     @Test
+    void aScheduleNeedsTheHostCpusOfItsSteps() throws Exception {
+        var kill = "at: 0s, fault: {kill-pod-abruptly: {workload: 1}}";
+        var latency =
+                "at: 5s, duration: 5s, fault: {latency: {from: {nodeOf: {workload: 2}}, to: {nodeOf: {workload: 3}}}}";
+
+        assertThat(schedule(kill).fault().hostCpus()).isZero();
+        assertThat(schedule(kill, latency).fault().hostCpus()).isEqualTo(0.5);
+    }
+
+    @Test
     void stepsOverlapAndEachIsJournaledAndRemovedByItself() throws Exception {
         var open = new ArrayList<Integer>();
         List.of(2, 7, 12, 17)
