@@ -51,8 +51,8 @@ import picocli.CommandLine.Option;
 @Example(does = "Run the shortest scenarios of the built-in stack", with = "smoke")
 @OptionGroup(
         title = "What to run",
-        options = "--stack --faults --group --resume --dry-run",
-        advanced = "--experiments --shard")
+        options = "--stack --faults --resume --dry-run",
+        advanced = "--group --experiments --shard")
 @OptionGroup(
         title = "Trials",
         options = "--try-fix --seed --trials",
@@ -60,13 +60,13 @@ import picocli.CommandLine.Option;
 @OptionGroup(title = "Output", options = "--verbose --reports", advanced = "--push-metrics")
 @OptionGroup(
         title = "Release gate",
-        options = "--gate --against --baseline --no-baseline",
-        advanced = "--against-image --against-values --margin --max-slowdown --budget")
-@OptionGroup(title = "Deployment", options = "--image --steady-within", advanced = "--keep")
+        options = "--gate --against --baseline",
+        advanced = "--no-baseline --against-image --against-values --margin --max-slowdown --budget")
+@OptionGroup(title = "Deployment", options = "--image", advanced = "--steady-within --keep")
 @OptionGroup(
         title = "Testbed",
-        options = "--name --topology --timers --provider --image-source",
-        advanced = "--no-install")
+        options = "--topology --timers",
+        advanced = "--name --provider --image-source --no-install")
 @OptionGroup(title = "Existing cluster", options = "--context --yes --probe-image", advanced = "--stop-when")
 @OptionGroup(title = "Built-in stack", advanced = "--chart --values --profile --flavor --operator --rate")
 public final class RunCommand implements Callable<Integer> {
