@@ -72,8 +72,8 @@ func serve(ctx context.Context, log *slog.Logger) error {
 	if settings.redis.host != "" {
 		quick := cache.Open(settings.redis.host, settings.redis.port, settings.database)
 		defer func() { _ = quick.Close() }()
-		api.Remembering(server.Memories{Records: database, Cache: quick,
-			Vectors: vectors.Open(settings.qdrant.host, settings.qdrant.port, settings.collection)})
+		api.Remembering(connected(ctx, server.Memories{Records: database, Cache: quick,
+			Vectors: vectors.Open(settings.qdrant.host, settings.qdrant.port, settings.collection)}))
 	}
 	go func() {
 		if database.Migrate(ctx, log) == nil {
@@ -100,6 +100,14 @@ func serve(ctx context.Context, log *slog.Logger) error {
 	err = errors.Join(public.Shutdown(last), internal.Shutdown(last))
 	database.Close()
 	return err
+}
+
+// connected contacts the stores in the background. Otherwise, surviving a DNS outage would depend on whether a replica has had a
+// request yet. A store that is down is no error, because its address is known then too.
+func connected(ctx context.Context, stores server.Memories) server.Memories {
+	go func() { _ = stores.Vectors.Ping(ctx) }()
+	go func() { _ = stores.Cache.Ping(ctx) }()
+	return stores
 }
 
 // sleep is for the preStop hook, because the image has no other program.

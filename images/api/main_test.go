@@ -1,9 +1,40 @@
 package main
 
 import (
+	"context"
 	"strings"
 	"testing"
+	"time"
+
+	"aeterna.chaos/api/server"
 )
+
+type pingedVectors struct {
+	server.Vectors
+	pinged chan struct{}
+}
+
+func (v pingedVectors) Ping(context.Context) error { close(v.pinged); return nil }
+
+type pingedCache struct {
+	server.Cache
+	pinged chan struct{}
+}
+
+func (c pingedCache) Ping(context.Context) error { close(c.pinged); return nil }
+
+func TestStoresAreContactedWithoutARequest(t *testing.T) {
+	pinged := map[string]chan struct{}{"vectors": make(chan struct{}), "cache": make(chan struct{})}
+	connected(context.Background(), server.Memories{Vectors: pingedVectors{pinged: pinged["vectors"]},
+		Cache: pingedCache{pinged: pinged["cache"]}})
+	for name, done := range pinged {
+		select {
+		case <-done:
+		case <-time.After(time.Minute):
+			t.Errorf("%s was not contacted", name)
+		}
+	}
+}
 
 func TestSettings(t *testing.T) {
 	complete := map[string]string{"PG_HOST": "pooler", "PG_DATABASE": "aeterna", "PG_USERNAME": "aeterna", "PG_PASSWORD": "x"}

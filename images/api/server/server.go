@@ -248,7 +248,8 @@ func (s *Server) show(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) list(w http.ResponseWriter, r *http.Request) {
-	tenants, origin, err := s.store.List(r.Context())
+	// Aeterna has no such filter. Without it, each read-back of a long run takes enough CPU to trigger the autoscaler.
+	tenants, origin, err := s.store.List(r.Context(), r.Header.Get("X-Slug-Prefix"))
 	if err != nil {
 		s.fail(w, "tenant_list_failed", err)
 		return

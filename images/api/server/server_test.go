@@ -60,13 +60,15 @@ func (t *tenants) Find(ctx context.Context, slug string) (store.Tenant, store.Or
 	return tenant, primary, nil
 }
 
-func (t *tenants) List(ctx context.Context) ([]store.Tenant, store.Origin, error) {
+func (t *tenants) List(ctx context.Context, prefix string) ([]store.Tenant, store.Origin, error) {
 	if err := t.trouble(ctx); err != nil {
 		return nil, store.Origin{}, err
 	}
 	all := []store.Tenant{}
 	for _, tenant := range t.bySlug {
-		all = append(all, tenant)
+		if strings.HasPrefix(tenant.Slug, prefix) {
+			all = append(all, tenant)
+		}
 	}
 	return all, primary, nil
 }
@@ -98,6 +100,16 @@ func ask(s *server.Server, method, path, body string, change ...func(http.Header
 }
 
 func without(header string) func(http.Header) { return func(h http.Header) { h.Del(header) } }
+
+func TestAListHasOnlyTheTenantsWithThePrefix(t *testing.T) {
+	s := serving(&tenants{bySlug: map[string]store.Tenant{"a-1": {Slug: "a-1"}, "b-1": {Slug: "b-1"}}})
+	for prefix, want := range map[string]int{"": 2, "a-": 1, "c-": 0} {
+		body := ask(s, "GET", "/api/v1/admin/tenants", "", func(h http.Header) { h.Set("X-Slug-Prefix", prefix) }).Body.String()
+		if strings.Count(body, `"slug"`) != want {
+			t.Errorf("prefix %q: want %d tenants, got %s", prefix, want, body)
+		}
+	}
+}
 
 func TestStatusCodes(t *testing.T) {
 	unreachable := fmt.Errorf("%w: connection refused", store.ErrUnavailable)

@@ -219,9 +219,9 @@ func (p *Postgres) Find(ctx context.Context, tenant string) (found Tenant, from 
 	return found, from, err
 }
 
-// List returns every tenant, oldest first.
-func (p *Postgres) List(ctx context.Context) ([]Tenant, Origin, error) {
-	return listed(ctx, p, scan, `select `+columns+`, `+origin+` from tenants order by created_at, slug`)
+// List returns the tenants whose slugs have the prefix, oldest first.
+func (p *Postgres) List(ctx context.Context, prefix string) ([]Tenant, Origin, error) {
+	return listed(ctx, p, scan, `select `+columns+`, `+origin+` from tenants where starts_with(slug, $1) order by created_at, slug`, prefix)
 }
 
 // listed reads every row of an answer, each of which says who gave it.

@@ -30,7 +30,7 @@ type Store interface {
 	Create(ctx context.Context, slug, name string) (Tenant, Origin, error)
 	// Find takes a slug or an id.
 	Find(ctx context.Context, tenant string) (Tenant, Origin, error)
-	List(ctx context.Context) ([]Tenant, Origin, error)
+	List(ctx context.Context, prefix string) ([]Tenant, Origin, error)
 	// Ping runs a query; it is the readiness check.
 	Ping(ctx context.Context) error
 }

@@ -79,7 +79,9 @@ public class HttpEndpoint implements Endpoint {
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
         var keys = new TreeMap<String, Integer>();
         var all = tenants.newBuilder().addQueryParameter("include_inactive", "true");
-        var text = SingleRequests.fetch(request(all.build()).get().build(), LISTING);
+        // Only the substitute applies this filter.
+        var text = SingleRequests.fetch(
+                request(all.build()).header("X-Slug-Prefix", prefix).get().build(), LISTING);
         HttpOnce.JSON.readTree(text).get("tenants").forEach(tenant -> {
             var slug = tenant.get("slug").asString();
             if (slug.startsWith(prefix)) {
