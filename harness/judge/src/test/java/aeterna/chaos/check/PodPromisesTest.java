@@ -260,6 +260,33 @@ class PodPromisesTest {
         assertThatIs(scaled(600), Verdict.VOID, "did not scale beyond the initial 3");
     }
 
+    @Test
+    void theFaultAndItsSurgeLastUntilTheScaleOut() {
+        histories.client(Histories.writer("load", Duration.ofMillis(50)));
+        hit();
+        assertThat(scaled(180).hold(histories.history())).hasSeconds(180);
+        api(150, "d", "node-4", true, false);
+        assertThat(scaled(180).hold(histories.history())).isZero();
+    }
+
+    @Test
+    void aReplicaOnAFailedNodeDoesNotHideAnAddedOne() {
+        histories.client(Histories.writer("load", Duration.ofMillis(50)));
+        hit().api(20, "a", "node-1", false, false).api(120, "d", "node-4", true, false);
+        histories.end(300_000);
+        assertThatIs(scaled(180), Verdict.HELD, "scaled from 3 to 4 replicas");
+    }
+
+    @Test
+    void theReplacementOfAnEvictedPodIsNoAddedReplica() {
+        histories.client(Histories.writer("load", Duration.ofMillis(50)));
+        hit().api(20, "a", "node-1", false, false);
+        histories.add(new Diagnostic.PodStateSeen(nanos(20), "x/a", "a", "", PodState.of(PodState.PodStep.ENDED)));
+        api(30, "d", "node-4", true, false).api(40, "never-ready", "node-1", false, false);
+        histories.end(300_000);
+        assertThatIs(scaled(180), Verdict.BROKEN, "did not scale beyond the initial 3");
+    }
+
     private static Promise scaled(long seconds) {
         return Promises.scaledOutWithin("api", Duration.ofSeconds(seconds));
     }

@@ -4,6 +4,7 @@ import aeterna.chaos.model.Entry.PodSeen;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -22,6 +23,14 @@ public record Pods(Map<String, PodSeen> byUid) {
         return history.all(PodSeen.class)
                 .filter(pod -> pod.at() > after && pod.at() <= until)
                 .toList();
+    }
+
+    /** The UIDs of the pods that had ended for good by that moment. They still exist, but their controllers replace them. */
+    public static Set<String> endedBy(History history, long moment) {
+        return history.all(Diagnostic.PodStateSeen.class)
+                .filter(pod -> pod.at() <= moment && pod.state().step() == PodState.PodStep.ENDED)
+                .map(Diagnostic.PodStateSeen::uid)
+                .collect(Collectors.toSet());
     }
 
     public void apply(PodSeen pod) {

@@ -1,11 +1,9 @@
 package aeterna.chaos.check.cluster;
 
-import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -32,10 +30,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     private record Goal(String workload, Set<String> hit, int number, Set<String> ignored) {
         static Goal of(History history, Entry.Injecting injection, String workload) {
             Set<String> hit = injection.planned().hit().nodes();
-            var ended = history.all(Diagnostic.PodStateSeen.class)
-                    .filter(pod -> pod.at() <= injection.at() && pod.state().step() == PodState.PodStep.ENDED)
-                    .map(Diagnostic.PodStateSeen::uid)
-                    .collect(Collectors.toSet());
+            var ended = Pods.endedBy(history, injection.at());
             var needed = Pods.at(history, injection.at()).byUid().values().stream()
                     .filter(pod -> Pods.workload(pod).equals(workload) && !ended.contains(pod.uid()))
                     .collect(Collectors.partitioningBy(

@@ -8,12 +8,19 @@ import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
+import java.util.HashSet;
 
 /** Judges when a workload gained a Ready replica. The time counts from the start of the clients, because they are the load. */
 public record ScaledOutWithin(String workload, Duration within) implements DeadlinePromise {
     @Override
     public String id() {
         return "scaleOut." + workload;
+    }
+
+    /** Until it has scaled out, or the limit has passed. A surge ends with the fault, and nothing would scale out afterwards. */
+    @Override
+    public Duration hold(History soFar) {
+        return judge(soFar).verdict() == Verdict.HELD ? Duration.ZERO : within;
     }
 
     @Override
@@ -29,12 +36,21 @@ public record ScaledOutWithin(String workload, Duration within) implements Deadl
         if (first == 0) {
             return Finding.of(this, Verdict.VOID, "no replica was Ready before the load started");
         }
-        var end = history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE);
+        var end = history.began(Phase.READ_BACK).orElseGet(history::lastTimestamp);
+        var hit = history.injection().orElseThrow().planned().hit().nodes();
+        var exposed = new HashSet<String>();
         var most = first;
         var scaled = -1L;
         for (var seen : Pods.changes(history, from, end)) {
+            pods.ready(workload).stream()
+                    .filter(pod -> hit.contains(pod.node()))
+                    .forEach(pod -> exposed.add(pod.uid()));
             pods.apply(seen);
-            most = Math.max(most, pods.ready(workload).size());
+            // A replica that the fault took down counts until its controller can replace it. Otherwise it would hide an
+            // added one.
+            var ended = Pods.endedBy(history, seen.at());
+            var down = pods.names(pod -> !pod.ready() && exposed.contains(pod.uid()) && !ended.contains(pod.uid()));
+            most = Math.max(most, pods.ready(workload).size() + down.size());
             scaled = most > first && scaled < 0 ? seen.at() : scaled;
         }
         var observed = Duration.ofNanos((scaled < 0 ? end : scaled) - from);
