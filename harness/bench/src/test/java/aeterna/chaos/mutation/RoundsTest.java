@@ -103,7 +103,7 @@ class RoundsTest {
     void aTrialThatStaysStarvedGetsNoMoreTrials() {
         seconds.put("short1", STARVED);
         assertThat(run(baseline, BOTH, 99).exitCode()).isEqualTo(3);
-        assertThat(order()).isEqualTo("short short short long");
+        assertThat(order()).isEqualTo("short ".repeat(5) + "long");
     }
 
     @Test
@@ -139,7 +139,7 @@ class RoundsTest {
     void aFixedNumberRunsInFullAndStarvedMissesNeverFailTheGate() {
         seconds.put("short", STARVED);
         new Rounds(new RoundRules(baseline, 8, Optional.empty(), Optional.empty(), true), stage, BOTH).run();
-        assertThat(order()).isEqualTo("short short short long ".repeat(8).strip());
+        assertThat(order()).isEqualTo(("short ".repeat(5) + "long ").repeat(8).strip());
         assertThat(stage.result(baseline).exitCode()).isEqualTo(3);
     }
 
@@ -196,13 +196,13 @@ class RoundsTest {
     void aReferenceWithoutEvidenceLeavesTheGateUndecided() {
         seconds.put("SHORT", STARVED);
         assertThat(run(paired, SHORT, 99).unproven()).singleElement().asString().contains("the reference was VOID");
-        assertThat(order).hasSize(12);
+        assertThat(order).hasSize(18);
     }
 
     @Test
     void aStarvedTrialOfTheReferenceHidesNoSlowdown() {
         seconds.putAll(Map.of("SHORT1", STARVED, "short", 18L));
         assertThat(run(paired, SHORT, 99).exitCode()).isOne();
-        assertThat(order).hasSize(12);
+        assertThat(order).hasSize(14);
     }
 }

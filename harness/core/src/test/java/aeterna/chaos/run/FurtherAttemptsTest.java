@@ -83,15 +83,15 @@ class FurtherAttemptsTest {
     @CsvSource({
         "eHH, HELD",
         "eHeHH, HELD",
-        "eeHHH, HELD",
+        "eeeeHHHHH, HELD",
         "eHuH, HELD",
         "esHH, HELD",
         "eB, BROKEN",
         "eHB, BROKEN",
-        "eee, VOID",
-        "eHeHe, VOID",
+        "eeeee, VOID",
+        "eHeHeHeHe, VOID",
         "euu, VOID",
-        "esss, VOID"
+        "essss, VOID"
     })
     void heldAttemptsMustOutnumberTheExcusedOnes(String script, Verdict verdict) {
         assertThat(run(script).verdict()).isEqualTo(verdict);
@@ -110,8 +110,8 @@ class FurtherAttemptsTest {
 
     @Test
     void otherTrialsDoNotOutweighAMiss() {
-        rig.repetition = Repetition.of(5, true);
-        assertThat(run("HHHHeee").verdict()).isEqualTo(Verdict.VOID);
+        rig.repetition = Repetition.of(7, true);
+        assertThat(run("HHHHHHeeeee").verdict()).isEqualTo(Verdict.VOID);
     }
 
     @Test

@@ -31,9 +31,9 @@ public record GroundTruth(WorldClass worldClass, String because) {
             return truth;
         }
         var idle = asObserved(world.onIdleHost());
-        // Five attempts can outnumber two starved ones.
+        // The fifth starved attempt ends the trial.
         var passes = world.first(Trait.PassingShortage.class)
-                .filter(shortage -> shortage.attempts() <= 2)
+                .filter(shortage -> shortage.attempts() < 5)
                 .isPresent();
         if (truth.worldClass == WorldClass.BROKEN && idle.equals(SOUND)) {
             return passes ? SOUND : new GroundTruth(WorldClass.STARVED, truth.because);

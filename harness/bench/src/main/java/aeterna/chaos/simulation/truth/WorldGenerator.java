@@ -419,7 +419,7 @@ public final class WorldGenerator {
 
     private void passingShortage() {
         if (traits.stream().noneMatch(WitnessFailure.class::isInstance) && sometimes(0.6)) {
-            traits.add(new Trait.PassingShortage(oneOf(1, 1, 2, 3)));
+            traits.add(new Trait.PassingShortage(oneOf(1, 2, 4, 5)));
         }
     }
 

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param attempts in order. A {@linkplain History#repeatable() repeatable} VOID is left out, because it says nothing about the stack
  */
 public record TrialAttempts(List<History> attempts, Expectation expected) {
-    /** The most attempts at a trial that began with an excused miss. */
-    private static final int MOST = 5;
+    /** A trial is given up after this many attempts that are no evidence. {@code ./chaos bench gate} measures the effect. */
+    private static final int MOST_INCONCLUSIVE = 5;
 
     /** A failover that takes less than this part of a limit hardly contributes to missing it. */
     private static final int MINOR_FAILOVER = 5;
@@ -52,15 +52,13 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
         return excused > 0 && (evidence().count() > excused || evidence().anyMatch(this::confirmsMisses));
     }
 
-    /** Whether a further attempt is needed, and can still decide the trial. */
+    /** Whether a further attempt is needed and allowed. */
     public boolean open() {
         var excused = excused().size();
-        var left = MOST - attempts.size();
         return excused > 0
-                && left > 0
                 && !outweighed()
                 && excused + attempts.stream().filter(expected::metBy).count() == attempts.size()
-                && (evidence().count() + left > excused || expected.metBy(Verdict.BROKEN));
+                && attempts.size() - evidence().count() < MOST_INCONCLUSIVE;
     }
 
     /** The leaders whose failover may have caused an excused miss. A failover moves a leader, so a further attempt can miss it. */
