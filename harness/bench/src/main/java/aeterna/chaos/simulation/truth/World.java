@@ -125,7 +125,7 @@ public record World(long seed, int replicas, WorldClient client, FaultPlan fault
     }
 
     /** The same world without the host's shortage and its effects. */
-    World onIdleHost() {
+    public World onIdleHost() {
         var contention = first(Trait.HostContention.class);
         var overloaded = first(Trait.HostOverload.class).isPresent();
         return with(traits.stream()
