@@ -7,6 +7,7 @@ import static aeterna.chaos.audit.AuditCases.severity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.audit.rules.AuditRules;
+import aeterna.chaos.manifest.KubernetesFields;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
@@ -24,6 +25,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Advice does no harm, states no worst case as a fact, and is given once per cause. */
 class SafeAdviceTest {
+    /** Shared by the audits of one test, because each would parse the schemas again. */
+    private final KubernetesFields fields = KubernetesFields.ofRelease();
+
+    private final Audit audit = new Audit(AuditRules.all());
+
     /** Applies every patch of every rule to every test manifest, one at a time. */
     @ParameterizedTest
     @ValueSource(strings = {"two-zones", "three-zones"})
@@ -67,8 +73,10 @@ class SafeAdviceTest {
         }
     }
 
-    private static List<PlacedIssue> findings(List<Yaml> objects, Topology topology) {
-        return new Audit(AuditRules.all()).of(Manifests.of(objects, topology));
+    private List<PlacedIssue> findings(List<Yaml> objects, Topology topology) {
+        var manifests = Manifests.of(objects, topology);
+        manifests.once(KubernetesFields.class, any -> fields);
+        return audit.of(manifests);
     }
 
     private static boolean isSame(PlacedIssue old, PlacedIssue after) {
