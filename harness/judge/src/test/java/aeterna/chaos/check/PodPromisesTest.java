@@ -287,6 +287,14 @@ class PodPromisesTest {
         assertThatIs(scaled(180), Verdict.BROKEN, "did not scale beyond the initial 3");
     }
 
+    @Test
+    void theSurgeOfARolloutIsNoAddedReplica() {
+        histories.client(Histories.writer("load", Duration.ofMillis(50)));
+        hit().api(20, "a", "node-1", false, false).seen(60, "d", "node-4", "ReplicaSet/api-6c", true, false);
+        histories.end(300_000);
+        assertThatIs(scaled(180), Verdict.BROKEN, "did not scale beyond the initial 3");
+    }
+
     private static Promise scaled(long seconds) {
         return Promises.scaledOutWithin("api", Duration.ofSeconds(seconds));
     }

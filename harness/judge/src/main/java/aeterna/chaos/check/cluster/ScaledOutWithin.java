@@ -46,11 +46,15 @@ public record ScaledOutWithin(String workload, Duration within) implements Deadl
                     .filter(pod -> hit.contains(pod.node()))
                     .forEach(pod -> exposed.add(pod.uid()));
             pods.apply(seen);
-            // A replica that the fault took down counts until its controller can replace it. Otherwise it would hide an
-            // added one.
+            if (!seen.ready() || !Pods.workload(seen).equals(workload)) {
+                continue;
+            }
+            // A replica that the fault took down counts until it can be replaced, or it would hide an added one.
+            // The surge of a rollout has another owner, and is no scale-out.
             var ended = Pods.endedBy(history, seen.at());
-            var down = pods.names(pod -> !pod.ready() && exposed.contains(pod.uid()) && !ended.contains(pod.uid()));
-            most = Math.max(most, pods.ready(workload).size() + down.size());
+            var replicas = pods.names(pod -> pod.owner().equals(seen.owner())
+                    && (pod.ready() || (exposed.contains(pod.uid()) && !ended.contains(pod.uid()))));
+            most = Math.max(most, replicas.size());
             scaled = most > first && scaled < 0 ? seen.at() : scaled;
         }
         var observed = Duration.ofNanos((scaled < 0 ? end : scaled) - from);
