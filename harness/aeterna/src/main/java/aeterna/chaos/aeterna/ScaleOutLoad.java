@@ -9,8 +9,8 @@ final class ScaleOutLoad {
     /** An autoscaler ignores up to 110 % of its target. */
     private static final int ENOUGH_PERCENT = 115;
 
-    /** Higher, because a replica's idle CPU use does not grow with the load. */
-    private static final int AIM_PERCENT = 135;
+    /** Higher, because the surge causes only about half of a replica's CPU use. */
+    private static final int AIM_PERCENT = 160;
 
     private ScaleOutLoad() {}
 

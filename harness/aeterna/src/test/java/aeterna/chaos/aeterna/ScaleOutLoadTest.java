@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ScaleOutLoadTest {
     @ParameterizedTest
-    @CsvSource({"cpu, 0, 100", "cpu, 40, 100", "cpu, 75, 26", "cpu, 90, 0", "memory, 90, 100"})
+    @CsvSource({"cpu, 0, 100", "cpu, 40, 100", "cpu, 75, 49", "cpu, 90, 0", "memory, 90, 100"})
     void theLoadGrowsOnlyByWhatIsMissing(String resource, int utilization, int percent) {
         var autoscaler = Yaml.parse("autoscaler", """
                 spec: {metrics: [{resource: {name: cpu, target: {averageUtilization: 70}}}]}
