@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is judged by pod events: a Deployment of three pods, and a StatefulSet of two that are bound to their nodes. */
 class PodPromisesTest {
@@ -155,6 +157,26 @@ class PodPromisesTest {
         hit().api(11, "a", "node-1", false, true).api(12, "d", "", false, false).healed(90);
         assertThatIs(whole(60), Verdict.BROKEN, "after 80 s; not scheduled: x/d");
         assertThat(whole(60).judge(histories.history()).measured()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, VOID, as in a scale-in", "80, BROKEN, api had 2 of 3 pods Ready"})
+    void aScaleInProvesNothingUnlessTheLimitHadPassed(int second, Verdict verdict, String because) {
+        hit().api(11, "a", "node-1", false, true)
+                .api(12, "d", "node-4", false, false)
+                .api(second, "d", "node-4", false, true)
+                .healed(90);
+        assertThatIs(whole(60), verdict, because);
+    }
+
+    @Test
+    void aDeletedPodWhoseReplacementWaitsIsNoScaleIn() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(12, "d", "node-4", false, false)
+                .api(20, "d", "node-4", false, true)
+                .api(21, "e", "", false, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "not scheduled: x/e");
     }
 
     @Test

@@ -39,10 +39,12 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             return new Goal(workload, hit, needed.get(true).size(), needed.get(false));
         }
 
+        boolean counts(Entry.PodSeen pod) {
+            return Pods.workload(pod).equals(workload) && !hit.contains(pod.node()) && !ignored.contains(pod.uid());
+        }
+
         long ready(Pods pods) {
-            return pods.ready(workload).stream()
-                    .filter(pod -> !hit.contains(pod.node()) && !ignored.contains(pod.uid()))
-                    .count();
+            return pods.ready(workload).stream().filter(this::counts).count();
         }
 
         boolean reachedBy(Pods pods) {
@@ -88,6 +90,13 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             }
             var goal = Goal.of(history, act.get(), workload);
             var whole = rescheduledAt(history, goal, from, until);
+            var limit = Math.min(until, from + within.toNanos());
+            if (whole.orElse(Long.MAX_VALUE) > limit && scaledIn(history, goal, from, limit)) {
+                return Finding.of(
+                        this,
+                        Verdict.VOID,
+                        workload + " lost pods on other nodes without replacements, as in a scale-in");
+            }
             if (whole.isEmpty()) {
                 return never(history, goal, Duration.ofNanos(until - from));
             }
@@ -114,6 +123,21 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
+    private static boolean scaledIn(History history, Goal goal, long from, long until) {
+        var pods = Pods.at(history, from);
+        var deleted = 0;
+        for (var seen : Pods.changes(history, from, until)) {
+            if (seen.gone() && goal.counts(seen) && pods.byUid().containsKey(seen.uid())) {
+                deleted++;
+            }
+            pods.apply(seen);
+        }
+        var remaining =
+                pods.names(pod -> Pods.workload(pod).equals(goal.workload())).size();
+        return remaining > 0 && remaining == goal.ready(pods) && remaining + deleted >= goal.number();
     }
 
     /** For pods that are still missing, the time is a lower bound. Unschedulable pods have no time. */
