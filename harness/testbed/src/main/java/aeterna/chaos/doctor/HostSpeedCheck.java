@@ -3,7 +3,6 @@ package aeterna.chaos.doctor;
 import aeterna.chaos.doctor.EngineProbe.EngineMachine;
 import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,11 +20,6 @@ public final class HostSpeedCheck {
 
     /** At half the reference speed, most verdicts can be VOID. */
     private static final int TOO_SLOW = 2;
-
-    /** An idle testbed with its stack leaves a larger idle share than this. */
-    private static final double LEAST_IDLE = 0.15;
-
-    private static final double MOST_STOLEN = 0.05;
 
     private final Host host;
     private final EngineProbe engine;
@@ -99,12 +93,12 @@ public final class HostSpeedCheck {
 
     private static Optional<String> warning(HostSpeed speed, Optional<CpuLoad> load, String whose) {
         var reasons = new ArrayList<String>();
-        var source = " (/proc/stat, " + Words.of(WATCHED) + ")";
+        var source = " (/proc/stat)";
         load.ifPresent(usage -> {
-            if (usage.idle() < LEAST_IDLE) {
+            if (usage.busy()) {
                 reasons.add(percent(usage.idle()) + " of " + whose + " CPU time is idle" + source);
             }
-            if (usage.stolen() > MOST_STOLEN) {
+            if (usage.oversubscribed()) {
                 reasons.add(whose + " CPU steal time is " + percent(usage.stolen()) + source);
             }
         });

@@ -4,7 +4,8 @@ import aeterna.chaos.time.CpuTimes;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ import java.util.stream.Stream;
 record LocalCpuLoad(Host host, Timekeeper time) {
     /** The median of these intervals is the free share, so that a short burst of another program does not count. */
     private static final int INTERVALS = 9;
+
+    /** A machine that is quiet for this many intervals has no burst to wait out. */
+    private static final int QUIET_INTERVALS = 3;
 
     private static final long NANOS_PER_TICK = 10_000_000;
 
@@ -33,24 +37,26 @@ record LocalCpuLoad(Host host, Timekeeper time) {
             var ownBefore = ownNanos(containers);
             var first = times();
             var last = first;
-            var free = new double[INTERVALS];
-            for (var interval = 0; interval < INTERVALS; interval++) {
+            var free = new ArrayList<Double>();
+            var load = Optional.<CpuLoad>empty();
+            while (free.size() < (load.filter(CpuLoad::quiet).isPresent() ? QUIET_INTERVALS : INTERVALS)) {
                 time.pause(watched.dividedBy(INTERVALS));
                 var own = ownNanos(containers);
                 var now = times();
                 // The kernel measures idle time but only samples busy time, so the clock is the more exact total.
-                free[interval] = (double) ((now.idle() - last.idle()) * NANOS_PER_TICK + own - ownBefore)
-                        / (cpus * (now.at() - last.at()));
+                free.add((double) ((now.idle() - last.idle()) * NANOS_PER_TICK + own - ownBefore)
+                        / (cpus * (now.at() - last.at())));
                 ownBefore = own;
                 last = now;
+                Collections.sort(free);
+                load = Optional.of(now)
+                        .filter(end -> end.all() > first.all())
+                        .map(end -> new CpuLoad(
+                                end.share(first, CpuTimes::idle),
+                                end.share(first, CpuTimes::stolen),
+                                Optional.of(free.get((free.size() - 1) / 2))));
             }
-            Arrays.sort(free);
-            return Optional.of(last)
-                    .filter(end -> end.all() > first.all())
-                    .map(end -> new CpuLoad(
-                            end.share(first, CpuTimes::idle),
-                            end.share(first, CpuTimes::stolen),
-                            Optional.of(free[INTERVALS / 2])));
+            return load;
         } catch (IOException | NumberFormatException unreadable) {
             return Optional.empty();
         }

@@ -92,6 +92,18 @@ class HostSpeedCheckTest {
         assertThat(measure().speed().freeCpus()).contains(2.0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"38, 600", "18, 1800"})
+    void onlyAHostWithOtherProgramsIsWatchedInFull(int idle, long watchedMillis) throws Exception {
+        kernel(n -> idle * n, 0);
+        millis = slice -> 0;
+        var began = time.nanos();
+
+        measure();
+
+        assertThat(time.since(began)).hasMillis(watchedMillis);
+    }
+
     @Test
     void aShortBurstAndPreemptedSlicesDoNotCount() throws Exception {
         kernel(n -> 38 * Math.max(0, n - 4), 0);
