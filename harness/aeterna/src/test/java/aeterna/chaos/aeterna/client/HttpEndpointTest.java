@@ -25,6 +25,7 @@ class HttpEndpointTest {
     private final ServerSocket server;
     private final CountDownLatch deaf = new CountDownLatch(1);
     private volatile String answer = "";
+    private volatile String request = "";
 
     HttpEndpointTest() throws IOException {
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -52,7 +53,9 @@ class HttpEndpointTest {
     private void serve(Socket socket) {
         try (socket) {
             var buffer = new byte[8192];
-            while (socket.getInputStream().read(buffer) > 0) {
+            var in = socket.getInputStream();
+            for (var length = in.read(buffer); length > 0; length = in.read(buffer)) {
+                request = new String(buffer, 0, length, StandardCharsets.UTF_8);
                 if (answer.isEmpty()) {
                     return;
                 }
@@ -93,6 +96,14 @@ class HttpEndpointTest {
         answer = http("201 Created", "X-Pg-Instance: aeterna-postgres-2\r\nX-Pg-Timeline: 4\r\n", "{}");
 
         assertThat(write(Connection.NEW)).isEqualTo(Reply.ok("aeterna-postgres-2", 4));
+    }
+
+    @Test
+    void aReadBackAsksOnlyForItsOwnTenants() throws IOException {
+        answer = http("200 OK", "", "{\"tenants\":[{\"slug\":\"key-1\"},{\"slug\":\"default\"}]}");
+
+        assertThat(entrance().storedKeys("key-")).containsOnlyKeys("key-1");
+        assertThat(request).contains("X-Slug-Prefix: key-\r\n");
     }
 
     @Test
