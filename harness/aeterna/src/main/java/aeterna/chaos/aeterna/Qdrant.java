@@ -25,11 +25,11 @@ import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.ExpectedIssues;
 import aeterna.chaos.stack.HasEvidence;
 import aeterna.chaos.stack.HasPlacement;
-import aeterna.chaos.stack.HasRoles;
 import aeterna.chaos.stack.HasSteadyChecks;
 import aeterna.chaos.stack.HasWaits;
 import aeterna.chaos.stack.KeepsWrites;
 import aeterna.chaos.stack.LiveFloors;
+import aeterna.chaos.stack.MovesLeader;
 import aeterna.chaos.stack.NeedsRepair;
 import aeterna.chaos.stack.NeedsSetup;
 import aeterna.chaos.stack.Profile;
@@ -50,7 +50,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public class Qdrant
         implements Component,
-                HasRoles,
+                MovesLeader,
                 HasPlacement,
                 HasSteadyChecks,
                 HasWaits,
@@ -191,6 +191,14 @@ public class Qdrant
                 .<Callable<Map<String, String>>>mapToObj(ordinal ->
                         () -> QdrantViews.of(peers, ordinal, ordinal + 1).roles())
                 .toList();
+    }
+
+    /** Qdrant cannot transfer its leadership, so this restarts the leader. */
+    @Override
+    @API(status = INTERNAL)
+    public void switchOverTo(String pod) {
+        var leader = leading();
+        pods.cluster().deletePod(leader.namespace(), leader.name(), leader.uid(), Optional.empty());
     }
 
     /** The Raft leader. */

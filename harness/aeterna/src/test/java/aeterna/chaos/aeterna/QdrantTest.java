@@ -162,6 +162,13 @@ class QdrantTest {
     }
 
     @Test
+    void aSwitchoverRestartsTheLeader() {
+        qdrant.switchOverTo("aeterna-qdrant-2");
+
+        assertThat(cluster.acts).containsExactly("delete aeterna/aeterna-qdrant-1 own grace");
+    }
+
+    @Test
     void theLeaderIsWhomMostPeersFollow() {
         assertThat(qdrant.leader().resolve(random).pods()).containsExactly("aeterna/aeterna-qdrant-1");
         assertThat(qdrant.followers().resolve(random).pods())

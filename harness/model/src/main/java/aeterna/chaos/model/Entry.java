@@ -264,6 +264,10 @@ public sealed interface Entry
             implements Fact {
         /** Whether the new role is primary or leader. */
         public boolean leads() {
+            return leads(role);
+        }
+
+        public static boolean leads(String role) {
             return role.equals("primary") || role.equals("leader") || role.startsWith("leader of ");
         }
 

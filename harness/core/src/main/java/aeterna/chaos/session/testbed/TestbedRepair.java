@@ -2,6 +2,7 @@ package aeterna.chaos.session.testbed;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.ResidueAudit;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
@@ -104,7 +105,7 @@ public final class TestbedRepair {
         var disturbing = tell.andThen(step -> ledger.disturbed());
         even(stack, disturbing);
         trial.placements().forEach(earlier -> returnPods(earlier, disturbing));
-        returnLeaders(stack, trial.slowFailovers(), disturbing);
+        returnLeaders(stack, trial.hitLeaders(), disturbing);
     }
 
     private void returnPods(PodsAtFault earlier, Consumer<String> disturbing) {
@@ -123,23 +124,25 @@ public final class TestbedRepair {
                 leaders.stream()
                         .filter(leader -> leader.component().equals(component.id()))
                         .findFirst()
-                        .filter(leader -> unsteady(stack).isEmpty()
-                                && notLeading(movable, leader.pod()).isPresent())
-                        .ifPresent(leader -> {
-                            disturbing.accept("making " + leader.pod() + " the primary again for the next attempt");
-                            failure(Executors.callable(() -> movable.switchOverTo(leader.pod()), Optional.empty()))
-                                    .or(() -> remaining(() ->
-                                            notLeading(movable, leader.pod()).or(() -> unsteadyNow(stack))))
-                                    .ifPresent(why -> tell.accept("the switchover failed: " + why));
-                        });
+                        .ifPresent(leader -> returnLeader(movable, leader.pod(), () -> unsteadyNow(stack), disturbing));
             }
         }
     }
 
-    private Optional<String> notLeading(MovesLeader component, String pod) {
-        return failure(() -> "primary".equals(component.roles().get(pod))
-                ? Optional.empty()
-                : Optional.of(pod + " is not the primary"));
+    /** An election can have another winner, so the switchover is repeated whenever the stack is steady again. */
+    void returnLeader(
+            MovesLeader component, String pod, Supplier<Optional<String>> unsteady, Consumer<String> disturbing) {
+        Callable<Optional<String>> switchOver = () -> {
+            if (Entry.RoleChanged.leads(component.roles().getOrDefault(pod, ""))) {
+                return Optional.empty();
+            }
+            disturbing.accept("making " + pod + " the leader again for the next attempt");
+            component.switchOverTo(pod);
+            return Optional.of(pod + " is not the leader");
+        };
+        remaining(unsteady)
+                .or(() -> remaining(() -> unsteady.get().or(() -> failure(switchOver))))
+                .ifPresent(why -> tell.accept("the switchover failed: " + why));
     }
 
     /** Spreads the replicas over the zones again, so that a scenario does not inherit the previous one's placement. */

@@ -61,11 +61,14 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
                 && attempts.size() - evidence().count() < MOST_INCONCLUSIVE;
     }
 
-    /** The leaders whose failover may have caused an excused miss. A failover moves a leader, so a further attempt can miss it. */
-    public List<RunEvent.LeaderHit> slowFailovers() {
-        return excused().stream().flatMap(TrialAttempts::slowFailovers).toList();
+    /** The leaders that the excused attempts hit. Even one with a fast failover can decide where the fault lands. */
+    public List<RunEvent.LeaderHit> hitLeaders() {
+        return excused().stream()
+                .flatMap(attempt -> attempt.all(RunEvent.LeaderHit.class))
+                .toList();
     }
 
+    /** The leaders whose failover may have caused an excused miss. A failover moves a leader, so a further attempt can miss it. */
     private static Stream<RunEvent.LeaderHit> slowFailovers(History attempt) {
         var minor = starved(attempt)
                 .map(finding -> finding.limit().orElse(Duration.ZERO))
@@ -90,7 +93,8 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
         var hit = attempt.all(RunEvent.LeaderHit.class)
                 .map(RunEvent.LeaderHit::component)
                 .toList();
-        return slowFailovers().stream()
+        return excused().stream()
+                .flatMap(TrialAttempts::slowFailovers)
                 .map(RunEvent.LeaderHit::component)
                 .filter(component -> !hit.contains(component))
                 .findFirst()
