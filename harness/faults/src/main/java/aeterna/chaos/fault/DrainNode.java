@@ -36,6 +36,9 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE)
 public final class DrainNode extends TargetedFault implements HeldFault {
+    /** Replacement pods start at once, and compete with the failover. After a node failure, they start later. */
+    private static final double POD_START_CPUS = 0.3;
+
     private final Duration deadline;
 
     private DrainNode(Target target, Duration deadline) {
@@ -78,6 +81,12 @@ public final class DrainNode extends TargetedFault implements HeldFault {
                     }
                     new Evictions(testbed, () -> nextNode(evictable(testbed, nodes))).carryOut(this, deadline, time);
                 });
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public double hostCpus() {
+        return POD_START_CPUS;
     }
 
     /** The remaining pods of the first node that has any. */
