@@ -7,7 +7,6 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.Series;
-import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.observe.PodInspection;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.rounds.StackVersion;
@@ -211,13 +210,11 @@ public final class ScenarioRuns {
                 version, any -> new ArrayList<>(record.earlier(version).histories()));
     }
 
-    /** After an excused miss, it first undoes the moves of pods and leaders that would make the next attempt easier. */
     private RunContext prepare(Experiment experiment, Setting setting) {
         Series.of(attempts(deployed())).stream()
                 .filter(series -> series.scenario().equals(setting.scenario()))
                 .map(series -> series.attemptsAt(setting.trial().number()))
-                .filter(TrialAttempts::open)
-                .forEach(tested::restorePlacement);
+                .forEach(tested::prepareRepeat);
         return context(setting, record.earlier(deployed()).folder(), loads.next(experiment, setting, deployed()));
     }
 

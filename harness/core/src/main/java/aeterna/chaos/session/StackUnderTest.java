@@ -98,9 +98,9 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
         return Optional.ofNullable(lost).map(setup.mask()::of);
     }
 
-    /** Moves pods and leaders back to where they were in an excused attempt. */
-    void restorePlacement(TrialAttempts trial) {
-        repair.restorePlacement(stack, trial, ledger);
+    /** Prepares the stack for an experiment that has run before. */
+    void prepareRepeat(TrialAttempts trial) {
+        repair.prepareRepeat(stack, trial, ledger);
     }
 
     /** Removes the stack with its data, and deploys it again. A signal interrupts this. */

@@ -80,7 +80,7 @@ public final class TestbedRepair {
             if (ledger.size() == 0) {
                 attempt(stack::deleteEarlierWrites, "the data of earlier clients was not deleted");
             } else {
-                attempt(stack::archiveEarlierWrites, "the data of earlier clients was not archived");
+                archiveEarlierWrites(stack);
             }
             return even(stack, disturbing);
         }
@@ -100,8 +100,20 @@ public final class TestbedRepair {
         return setup.replace();
     }
 
-    /** Prepares a further attempt. A failure is tolerated, because an attempt that spares those pods or leaders does not count. */
-    public void restorePlacement(ComponentStack stack, TrialAttempts trial, RunLedger ledger) {
+    private void archiveEarlierWrites(ComponentStack stack) {
+        attempt(stack::archiveEarlierWrites, "the data of earlier clients was not archived");
+    }
+
+    /** Undoes what would make another attempt at an experiment harder or easier than the earlier ones. */
+    public void prepareRepeat(ComponentStack stack, TrialAttempts trial, RunLedger ledger) {
+        archiveEarlierWrites(stack);
+        if (trial.open()) {
+            restorePlacement(stack, trial, ledger);
+        }
+    }
+
+    /** A failure is tolerated, because an attempt that spares those pods or leaders does not count. */
+    private void restorePlacement(ComponentStack stack, TrialAttempts trial, RunLedger ledger) {
         var disturbing = tell.andThen(step -> ledger.disturbed());
         even(stack, disturbing);
         trial.placements().forEach(earlier -> returnPods(earlier, disturbing));

@@ -2,13 +2,23 @@ package aeterna.chaos.session.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.fakes.FakeCluster;
+import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.results.TrialAttempts;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.MovesLeader;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.StackDefinition;
+import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.workload.RunLedger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TestbedRepairTest {
@@ -38,6 +48,25 @@ class TestbedRepairTest {
                         wanted,
                         () -> Optional.of("electing").filter(any -> time.nanos() < steadyAt),
                         step -> {});
+    }
+
+    @Test
+    void aRepeatDoesNotCarryTheDataOfEarlierAttempts() {
+        var settings = new StackSettings(
+                new FakeCluster().on(new FakeMachines("node-1")), new Profile("test", new TreeMap<>()), Map.of(), time);
+        var stack = new ComponentStack(new StackDefinition("shop", List.of()), settings) {
+            private boolean archived;
+
+            @Override
+            public void archiveEarlierWrites() {
+                archived = true;
+            }
+        };
+
+        new TestbedRepair(null, null, time, failures::add)
+                .prepareRepeat(stack, new TrialAttempts(List.of(), Expectation.held()), new RunLedger());
+
+        assertThat(stack.archived).isTrue();
     }
 
     @Test
