@@ -196,7 +196,7 @@ public final class PromiseCatalog {
             new PromiseReference(
                     "rescheduled",
                     "The time until workloads regain their pods on other nodes. The id joins names with `+`.",
-                    "No node was hit, or the fault was too short"),
+                    "No node was hit, the fault was too short, or a workload scaled in"),
             new PromiseReference(
                     "pendingPods",
                     "Only pods that are bound to the hit nodes stay Pending.",
