@@ -19,8 +19,8 @@ public final class SpareCpu {
     /** The idle CPUs that a failover needs. */
     static final double NEEDED = 0.7;
 
-    /** What it needs at the full rates, whose backlog competes with it. */
-    private static final double NEEDED_AT_FULL_RATE = 1;
+    /** What it gets while the rates can still be lowered, because their backlog competes with it. */
+    private static final double WANTED = 1;
 
     /** With fewer idle CPUs, the host does not even carry the load. */
     private static final double SATURATED = 0.1;
@@ -55,8 +55,8 @@ public final class SpareCpu {
 
     /** The idle CPUs that an experiment wants before rates of that percentage are halved. Only the first halving costs no time. */
     static double wanted(Experiment experiment, int percent) {
-        return (percent == ExperimentConditions.FULL_RATE ? NEEDED_AT_FULL_RATE : NEEDED)
-                + experiment.fault().hostCpus();
+        var forFailover = percent == ExperimentConditions.FULL_RATE ? WANTED : NEEDED;
+        return Math.max(WANTED, forFailover + experiment.fault().hostCpus());
     }
 
     /** Whether the next experiment would probably have enough CPU at twice the rates of that attempt. True if that is unknown. */

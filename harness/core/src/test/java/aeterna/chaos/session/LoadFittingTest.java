@@ -131,7 +131,7 @@ class LoadFittingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.4, 100 100", "0.7, 100 50 50", "1.2, 100 50 50", "3, 100 50 25 25", "5, 100 50 25 25"})
+    @CsvSource({"0.4, 100 100", "0.7, 100 50 50", "1.2, 100 50 25 25", "3, 100 50 25 25", "5, 100 50 25 25"})
     void theRateFallsUntilAFailoverHasRoomAndThenStays(double cpus, String rates) {
         rig.repetition = Repetition.of(2, false);
         assertThat(run(cpus, same -> same).verdict()).isEqualTo(Verdict.HELD);
@@ -149,7 +149,7 @@ class LoadFittingTest {
 
     /** In the second case, only a passing shortage has lowered the rate. */
     @ParameterizedTest
-    @CsvSource({"1.2, 0, 50", "0.2, 35, 100", "3, 0, 25", "2, 0, 50"})
+    @CsvSource({"0.9, 0, 50", "0.2, 35, 100", "3, 0, 25", "1.2, 0, 25"})
     void theNextExperimentTriesMoreOnlyIfCpuWasLeft(double cpus, int busySeconds, int next) {
         busyUntil = rig.time.nanos() + ofSeconds(busySeconds).toNanos();
         assertThat(run(cpus, same -> same).history().fittedPercent()).isLessThan(100);
@@ -171,8 +171,9 @@ class LoadFittingTest {
     }
 
     @Test
-    void halfTheRatesNeedLessRoomThanTheFullOnes() {
-        run(1.4, same -> same);
+    void atHalfTheRatesASmallFaultFitsIntoTheSpareCpu() {
+        rig.fault.using(0.3);
+        run(0.8, same -> same);
         assertThat(rates()).isEqualTo("100 50");
     }
 
