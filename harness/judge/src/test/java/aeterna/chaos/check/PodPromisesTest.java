@@ -167,6 +167,8 @@ class PodPromisesTest {
                 .api(second, "d", "node-4", false, true)
                 .healed(90);
         assertThatIs(whole(60), verdict, because);
+        var withStuckStore = Promises.rescheduledWithin(Duration.ofSeconds(60), List.of("api", "store"));
+        assertThatIs(withStuckStore, Verdict.BROKEN, "when the fault ended");
     }
 
     @Test

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -82,6 +83,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         var from = act.get().at();
         var until = history.healedAt().orElse(history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE));
         var before = Pods.at(history, from);
+        var shrunk = new ArrayList<String>();
         var latest = Duration.ZERO;
         var last = "none of these pods ran on an affected node";
         for (var workload : workloads) {
@@ -92,10 +94,8 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             var whole = rescheduledAt(history, goal, from, until);
             var limit = Math.min(until, from + within.toNanos());
             if (whole.orElse(Long.MAX_VALUE) > limit && scaledIn(history, goal, from, limit)) {
-                return Finding.of(
-                        this,
-                        Verdict.VOID,
-                        workload + " lost pods on other nodes without replacements, as in a scale-in");
+                shrunk.add(workload);
+                continue;
             }
             if (whole.isEmpty()) {
                 return never(history, goal, Duration.ofNanos(until - from));
@@ -106,6 +106,12 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                 last = workload + " had all " + goal.number() + " pods Ready on other nodes after " + Words.of(took)
                         + ", promised " + Words.of(within);
             }
+        }
+        if (!shrunk.isEmpty() && latest.compareTo(within) <= 0) {
+            return Finding.of(
+                    this,
+                    Verdict.VOID,
+                    String.join(", ", shrunk) + " lost pods on other nodes without replacements, as in a scale-in");
         }
         // With a time of zero, a gate would take every trial that moves a pod for a slowdown.
         return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
