@@ -137,6 +137,23 @@ class PodPromisesTest {
         assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 pods Ready");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "80, false, false, BROKEN, api had 2 of 3 pods Ready",
+        "95, true, false, BROKEN, api had 2 of 3 pods Ready",
+        "25, true, false, HELD, after 10 s",
+        "95, false, true, HELD, after 10 s"
+    })
+    void aReplacementMustBeReadyWhenTheFaultEndsUnlessItIsRemoved(
+            int second, boolean ready, boolean gone, Verdict verdict, String because) {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(21, "d", "node-4", false, false)
+                .api(second, "d", "node-4", ready, gone)
+                .healed(90);
+        assertThatIs(whole(60), verdict, because);
+    }
+
     @Test
     void itTookTooLong() {
         hit().api(11, "a", "node-1", false, true)

@@ -122,6 +122,9 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         if (goal.reachedBy(pods)) {
             return OptionalLong.of(from);
         }
+        if (awaitsReplacement(history, goal, pods, Pods.at(history, until))) {
+            return OptionalLong.empty();
+        }
         for (var seen : Pods.changes(history, from, until)) {
             pods.apply(seen);
             if (goal.reachedBy(pods)) {
@@ -129,6 +132,17 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             }
         }
         return OptionalLong.empty();
+    }
+
+    /** Whether a needed new pod is not Ready when the fault ends. One that disappears later may be terminating in a scale-in. */
+    private static boolean awaitsReplacement(History history, Goal goal, Pods before, Pods atEnd) {
+        var lasting = Pods.at(history, Long.MAX_VALUE).byUid();
+        return !goal.reachedBy(atEnd)
+                && atEnd.byUid().values().stream()
+                        .filter(pod -> goal.counts(pod) && !pod.ready())
+                        .map(Entry.PodSeen::uid)
+                        .anyMatch(uid ->
+                                lasting.containsKey(uid) && !before.byUid().containsKey(uid));
     }
 
     /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
