@@ -28,6 +28,8 @@ spec:
       client_login_timeout: "${pooler.queryWaitTimeout}"
       server_check_delay: "1"
       server_check_query: select 1
+      # No other timeout ends a check query. Connections to a frozen primary would otherwise fill the pool for ten minutes.
+      server_idle_timeout: "15"
       tcp_keepalive: "1"
       tcp_keepidle: "3"
       tcp_keepintvl: "1"
