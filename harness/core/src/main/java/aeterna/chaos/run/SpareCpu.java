@@ -19,8 +19,11 @@ public final class SpareCpu {
     /** The idle CPUs that a failover needs. */
     static final double NEEDED = 0.7;
 
-    /** What it gets while the rates can still be lowered, because their backlog competes with it. */
-    private static final double WANTED = 1;
+    /** What it gets at the full rates, because their backlog competes with it. */
+    private static final double AT_FULL_RATES = 1;
+
+    /** The same at half the rates. A second halving lengthens the experiment, so it has to be more necessary. */
+    private static final double AT_HALF_RATES = 0.9;
 
     /** With fewer idle CPUs, the host does not even carry the load. */
     private static final double SATURATED = 0.1;
@@ -42,7 +45,8 @@ public final class SpareCpu {
         if (loads.size() < LEAST_SAMPLES) {
             return Optional.empty();
         }
-        var idle = idle(loads);
+        // A median would hide a stack that saturates the host every few seconds.
+        var idle = loads.stream().mapToDouble(SpareCpu::idle).average().orElseThrow();
         if (idle >= wanted) {
             return Optional.empty();
         }
@@ -53,16 +57,20 @@ public final class SpareCpu {
         return Optional.of(new RunEvent.CpuShortage(now, cpus, idle, needed, response));
     }
 
-    /** The idle CPUs that an experiment wants before rates of that percentage are halved. Only the first halving costs no time. */
+    /** The idle CPUs that an experiment wants before rates of that percentage are halved. */
     static double wanted(Experiment experiment, int percent) {
-        var forFailover = percent == ExperimentConditions.FULL_RATE ? WANTED : NEEDED;
-        return Math.max(WANTED, forFailover + experiment.fault().hostCpus());
+        var fault = experiment.fault().hostCpus();
+        return percent == ExperimentConditions.FULL_RATE
+                ? AT_FULL_RATES + fault
+                : Math.max(AT_HALF_RATES, NEEDED + fault);
     }
 
     /** Whether the next experiment would probably have enough CPU at twice the rates of that attempt. True if that is unknown. */
     public static boolean allowsDoubling(History attempt, Experiment next) {
         var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
-        return loads.size() < LEAST_SAMPLES || idle(loads) >= wanted(next, 2 * attempt.fittedPercent()) + DOUBLING;
+        // The median leaves out the start of the clients and the fault's preparation.
+        return loads.size() < LEAST_SAMPLES
+                || median(loads, SpareCpu::idle) >= wanted(next, 2 * attempt.fittedPercent()) + DOUBLING;
     }
 
     private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {
@@ -73,8 +81,8 @@ public final class SpareCpu {
                 .toList();
     }
 
-    private static double idle(List<RunEvent.HostLoad> loads) {
-        return median(loads, load -> load.idle().orElseThrow());
+    private static double idle(RunEvent.HostLoad load) {
+        return load.idle().orElseThrow();
     }
 
     /** Whether the host has had idle CPU time in a whole sample since that moment, or is not measured. */

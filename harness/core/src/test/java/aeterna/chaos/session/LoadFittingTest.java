@@ -60,6 +60,7 @@ class LoadFittingTest {
     private Optional<ReferenceRequest> against = Optional.empty();
     private int running;
     private long busyUntil;
+    private double burst;
 
     @BeforeEach
     void assemble() {
@@ -108,7 +109,8 @@ class LoadFittingTest {
     /** The clients use that many of the 1.5 free CPUs at their full rate. */
     private Result run(double cpus, UnaryOperator<Experiment> change) {
         rig.observers.add(recorder -> rig.time.every(ofSeconds(1), ofSeconds(1), () -> {
-            var demand = (rig.time.nanos() < busyUntil ? 2 : 0.5) + cpus * running / 100;
+            var clients = cpus + (rig.time.nanos() / ofSeconds(1).toNanos() % 3 == 0 ? burst : 0);
+            var demand = (rig.time.nanos() < busyUntil ? 2 : 0.5) + clients * running / 100;
             recorder.record(new RunEvent.CpuWaited(
                     rig.time.nanos() - 1,
                     rig.time.nanos(),
@@ -131,7 +133,14 @@ class LoadFittingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.4, 100 100", "0.7, 100 50 50", "1.2, 100 50 25 25", "3, 100 50 25 25", "5, 100 50 25 25"})
+    @CsvSource({
+        "0.4, 100 100",
+        "0.7, 100 50 50",
+        "1.1, 100 50 50",
+        "1.3, 100 50 25 25",
+        "3, 100 50 25 25",
+        "5, 100 50 25 25"
+    })
     void theRateFallsUntilAFailoverHasRoomAndThenStays(double cpus, String rates) {
         rig.repetition = Repetition.of(2, false);
         assertThat(run(cpus, same -> same).verdict()).isEqualTo(Verdict.HELD);
@@ -142,6 +151,13 @@ class LoadFittingTest {
     }
 
     @Test
+    void aStackThatSaturatesTheHostEveryThirdSecondGetsLessLoad() {
+        burst = 2;
+        run(0.8, same -> same);
+        assertThat(rates()).isEqualTo("100 50 25");
+    }
+
+    @Test
     void theResultSaysWhatCouldBeMissed() {
         assertThat(VerdictConditions.notes(run(3, same -> same).history()))
                 .anySatisfy(note -> assertThat(note).contains("25%", "less than 0.8 s"));
@@ -149,7 +165,7 @@ class LoadFittingTest {
 
     /** In the second case, only a passing shortage has lowered the rate. */
     @ParameterizedTest
-    @CsvSource({"0.9, 0, 50", "0.2, 35, 100", "3, 0, 25", "1.2, 0, 25"})
+    @CsvSource({"0.9, 0, 50", "0.2, 35, 100", "3, 0, 25", "1.6, 0, 25"})
     void theNextExperimentTriesMoreOnlyIfCpuWasLeft(double cpus, int busySeconds, int next) {
         busyUntil = rig.time.nanos() + ofSeconds(busySeconds).toNanos();
         assertThat(run(cpus, same -> same).history().fittedPercent()).isLessThan(100);
