@@ -15,6 +15,7 @@ import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.report.VerdictConditions;
 import aeterna.chaos.report.output.GateText;
 import aeterna.chaos.report.output.ReportFiles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -66,7 +67,7 @@ public record RunGate(GatePolicy policy, Console console) {
 
         GateFile.write(gated, result);
         ReportFiles.write(gated);
-        RunReporter.printSummary(gated, console);
+        RunReporter.printSummary(gated, Duration.ZERO, console);
         VerdictConditions.release(run.histories()).ifPresent(console.out()::println);
         return result;
     }

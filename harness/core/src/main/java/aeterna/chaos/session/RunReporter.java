@@ -18,8 +18,10 @@ import aeterna.chaos.report.StackRequirement;
 import aeterna.chaos.report.output.ConsoleResults;
 import aeterna.chaos.report.output.ConsoleSummary;
 import aeterna.chaos.report.output.ReportFiles;
+import aeterna.chaos.time.Clock;
 import aeterna.chaos.wiring.RunRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +71,17 @@ public final class RunReporter {
             CatalogueNames catalogue,
             RunRequest request,
             Console console,
-            ConsoleResults results) {
+            ConsoleResults results,
+            Clock clock) {
+        var began = clock.nanos();
         var report = describe(Report.read(folder), catalogue, request.trials().gate());
         if (request.trials().dryRun()) {
             ReportFiles.write(report);
         } else {
-            publish(report, console, results, request.trials().gate().isPresent());
+            writeResults(report, results);
+            if (request.trials().gate().isEmpty()) {
+                printSummary(report, clock.since(began), console);
+            }
             request.report()
                     .pushMetrics()
                     .flatMap(push -> push.send(folder.metrics()))
@@ -84,20 +91,25 @@ public final class RunReporter {
     }
 
     /**
-     * Prints the results before it writes the files, because the disk may be full.
+     * Prints and writes the report of a stored run.
      *
      * @param gateFollows whether {@link RunGate} prints the last line instead, after its own result
      */
     public static void publish(Report report, Console console, ConsoleResults results, boolean gateFollows) {
-        results.finish(report);
-        ReportFiles.write(report);
+        writeResults(report, results);
         if (!gateFollows) {
-            printSummary(report, console);
+            printSummary(report, Duration.ZERO, console);
         }
     }
 
-    static void printSummary(Report report, Console console) {
-        ConsoleSummary.of(report, console.layout(), Path.of("").toAbsolutePath())
+    /** Prints the results before it writes the files, because the disk may be full. */
+    private static void writeResults(Report report, ConsoleResults results) {
+        results.finish(report);
+        ReportFiles.write(report);
+    }
+
+    static void printSummary(Report report, Duration reporting, Console console) {
+        ConsoleSummary.of(report, reporting, console.layout(), Path.of("").toAbsolutePath())
                 .forEach(console.out()::println);
     }
 

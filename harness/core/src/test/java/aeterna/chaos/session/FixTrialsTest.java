@@ -24,6 +24,7 @@ import aeterna.chaos.report.output.ReportFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -180,7 +181,8 @@ class FixTrialsTest {
         var console = new ArrayList<String>();
         new ConsoleResults(TextLayout.UNWRAPPED, false, console::add).finish(report);
 
-        assertThat(ConsoleSummary.of(report, TextLayout.UNWRAPPED, run.path()).get(0))
+        assertThat(ConsoleSummary.of(report, Duration.ZERO, TextLayout.UNWRAPPED, run.path())
+                        .get(0))
                 .startsWith("1 BROKEN")
                 .contains("With the fix: 1 HELD.");
         assertThat(contents(own)).isEqualTo(before);

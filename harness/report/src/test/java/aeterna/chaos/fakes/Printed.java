@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +37,7 @@ public final class Printed {
     public static List<String> lines(Report report, TextLayout layout, boolean verbose) {
         var lines = new ArrayList<String>();
         new ConsoleResults(layout, verbose, lines::add).finish(report);
-        lines.addAll(ConsoleSummary.of(report, layout, Path.of("/project")));
+        lines.addAll(ConsoleSummary.of(report, Duration.ZERO, layout, Path.of("/project")));
         return lines;
     }
 }

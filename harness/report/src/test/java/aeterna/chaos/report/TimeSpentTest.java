@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.fakes.Printed;
+import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.report.output.ConsoleSummary;
 import aeterna.chaos.report.page.Page;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,6 +78,14 @@ class TimeSpentTest {
               observation                                   15 s    8 %
               read-back                                    3.0 s    2 %
             """);
+    }
+
+    @Test
+    void theLastLineIncludesTheTimeForTheReport() {
+        assertThat(ConsoleSummary.of(
+                                Printed.report(RUN), Duration.ofSeconds(40), TextLayout.UNWRAPPED, Path.of("/project"))
+                        .get(0))
+                .contains(" in 4 min.");
     }
 
     @Test

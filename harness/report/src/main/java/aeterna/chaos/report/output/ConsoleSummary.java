@@ -24,10 +24,14 @@ import java.util.Optional;
 public final class ConsoleSummary {
     private ConsoleSummary() {}
 
-    /** The line, wrapped if necessary. A report inside that directory gets a relative path. */
-    public static List<String> of(Report report, TextLayout layout, Path directory) {
+    /**
+     * The line, wrapped if necessary. A report inside that directory gets a relative path.
+     *
+     * @param reporting the time that writing the report took, which no history contains
+     */
+    public static List<String> of(Report report, Duration reporting, TextLayout layout, Path directory) {
         var sentences = new ArrayList<String>();
-        var took = TimeSpent.of(report.histories()).total();
+        var took = TimeSpent.of(report.histories()).total().plus(reporting);
         var repeats = Headline.counts(report.series().stream()
                 .flatMap(series -> FixTrial.read(report, series).stream())
                 .filter(trial -> trial.stage() != FixTrial.FixStage.NO_PATCH)
