@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
@@ -35,9 +36,7 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
                 .filter(client ->
                         outage.map(one -> one.client().equals(client.name())).orElse(true))
                 .map(client -> {
-                    var all = facts.history.ops(client).stream()
-                            .filter(op -> op.ended() >= facts.fault && op.scheduled() <= facts.end)
-                            .toList();
+                    var all = sinceFault(facts, client);
                     var bad = all.stream()
                             .filter(op -> isBad(client, op) && op.ended() >= from)
                             .filter(op -> outage.map(one -> op.ended() >= one.from() && op.scheduled() <= one.to())
@@ -48,6 +47,12 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
                 })
                 .filter(failure -> !failure.bad.isEmpty())
                 .max(Comparator.comparingInt(failure -> failure.bad.size()));
+    }
+
+    private static List<Op> sinceFault(Facts facts, Client client) {
+        return facts.history.ops(client).stream()
+                .filter(op -> op.ended() >= facts.fault && op.scheduled() <= facts.end)
+                .toList();
     }
 
     private static boolean isBad(Client client, Op op) {
@@ -106,6 +111,34 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
                         .filter(op -> spans.contains(op.scheduled()))
                         .count()
                 >= 3;
+    }
+
+    /** Whether most bad requests timed out while the host had no idle CPU. */
+    boolean mayBeOverload(Facts facts) {
+        var saturated = Spans.of(
+                facts.history.all(Entry.Saturated.class).map(sample -> new Spans.Span(sample.began(), sample.at())));
+        return share(op -> client.timedOut(op) && saturated.touches(op.scheduled(), op.ended())) >= MOST;
+    }
+
+    /**
+     * The errors meanwhile that were no timeouts, if they alone are spread over more than the promised time. They can be another client's
+     * of the same endpoint, because a reused connection meets few refusals.
+     */
+    Optional<Failure> withoutTimeouts(Facts facts) {
+        var meanwhile = span();
+        return facts.history.externalClients().stream()
+                .filter(other -> other.origin().equals(client.origin()))
+                .map(other -> {
+                    var requests = sinceFault(facts, other);
+                    var errors = requests.stream()
+                            .filter(op -> !op.ok() && !other.timedOut(op) && meanwhile.contains(op.scheduled()))
+                            .toList();
+                    return new Failure(other, requests, errors, false, limit);
+                })
+                .max(Comparator.comparingInt(rest -> rest.bad.size()))
+                .filter(rest -> rest.bad.size() >= 3
+                        && limit.filter(time -> rest.span().length() > time.toNanos())
+                                .isPresent());
     }
 
     /** Whether nothing listened for most requests. */

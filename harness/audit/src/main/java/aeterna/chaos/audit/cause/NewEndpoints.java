@@ -98,7 +98,7 @@ record NewEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
 
     /**
      * Whether the errors can only be those of the new pods. Behind a caller, they can be the caller's. They can also come from a disturbed
-     * dependency, or from something that fails the old pods alike.
+     * dependency, from an overloaded host, or from something that fails the old pods alike.
      */
     private boolean failedByThemselves() {
         var old = Spans.union(workload.before().stream()
@@ -106,6 +106,7 @@ record NewEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                         .map(pod -> hop.routedTo(pod).and(facts.working(pod))))
                 .and(failure.span());
         return hop.caller().isEmpty()
+                && !failure.mayBeOverload(facts)
                 && path.stream()
                         .filter(other -> other.caller().isPresent())
                         .noneMatch(other -> other.wasDisturbed(facts))

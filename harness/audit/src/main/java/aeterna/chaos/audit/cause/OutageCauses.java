@@ -56,7 +56,18 @@ final class OutageCauses {
                 this::undetectedNode,
                 () -> each(this::boundToOnePod),
                 this::cutOff,
-                this::application);
+                this::application,
+                this::besideOverload);
+    }
+
+    /** The timeouts of an overload can outnumber the errors of a defect, and so hide it. */
+    private Optional<FoundCause> besideOverload() {
+        return failure.withoutTimeouts(facts)
+                .filter(any -> failure.mayBeOverload(facts))
+                .flatMap(rest -> new OutageCauses(facts, rest).cause())
+                .map(
+                        found -> found.after(
+                                "Most failed requests timed out on a saturated host, and this cause explains only the others."));
     }
 
     private Optional<FoundCause> each(BiFunction<Hop, PodSet, Optional<FoundCause>> rule) {

@@ -222,6 +222,29 @@ class OutageCausesTest {
         assertThat(found.fix()).isEmpty();
     }
 
+    /** After a rollout, requests time out for 44 s. */
+    private Scene timesOutAfterRollout() {
+        scene.workload("web", 2);
+        rolls("web", 0.5, 0);
+        for (var tenth = 60; tenth < 500; tenth++) {
+            scene.failsInFlight(tenth / 10.0, tenth / 10.0 + 2.5);
+        }
+        return scene.failing(1.1, 1.6, REFUSED);
+    }
+
+    @Test
+    void newPodsAreNotBlamedForTimeoutsOnASaturatedHost() {
+        cause(timesOutAfterRollout().broken("recoveryTime"), "ready-too-early", "web");
+        noCause(scene.add(new Entry.Saturated(Scene.at(5), Scene.at(55))).broken("recoveryTime"));
+    }
+
+    @Test
+    void anOverloadDoesNotHideErrorsThatBreakThePromiseByThemselves() {
+        timesOutAfterRollout().add(new Entry.Saturated(Scene.at(5), Scene.at(55)));
+        scene.successor("web", "b").starts(0.1, 1).stops(40, 40.5, 0);
+        cause(scene.failing(40, 40.5, REFUSED).broken("recoveryTime"), "no-prestop", "explains only the others");
+    }
+
     @Test
     void podsStopWhileTheyAreStillRoutedTo() {
         scene.workload("web", 2);
