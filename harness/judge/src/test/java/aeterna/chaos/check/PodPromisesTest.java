@@ -141,10 +141,11 @@ class PodPromisesTest {
     @CsvSource({
         "80, false, false, BROKEN, api had 2 of 3 pods Ready",
         "95, true, false, BROKEN, api had 2 of 3 pods Ready",
-        "25, true, false, HELD, after 10 s",
+        "25, true, false, HELD, after 15 s",
+        "85, true, false, BROKEN, after 75 s",
         "95, false, true, HELD, after 10 s"
     })
-    void aReplacementMustBeReadyWhenTheFaultEndsUnlessItIsRemoved(
+    void aReplacementMustStayReadyUnlessItIsRemoved(
             int second, boolean ready, boolean gone, Verdict verdict, String because) {
         hit().api(11, "a", "node-1", false, true)
                 .api(20, "d", "node-4", true, false)

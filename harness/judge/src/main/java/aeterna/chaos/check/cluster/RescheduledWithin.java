@@ -9,6 +9,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -117,32 +118,26 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
     }
 
+    /** A needed replacement that stops being Ready restarts the wait. */
     private static OptionalLong rescheduledAt(History history, Goal goal, long from, long until) {
         var pods = Pods.at(history, from);
         if (goal.reachedBy(pods)) {
             return OptionalLong.of(from);
         }
-        if (awaitsReplacement(history, goal, pods, Pods.at(history, until))) {
-            return OptionalLong.empty();
-        }
+        // A new pod that disappears later may only be terminating in a scale-in.
+        var replacements =
+                new HashSet<>(Pods.at(history, Long.MAX_VALUE).byUid().keySet());
+        replacements.removeAll(pods.byUid().keySet());
+        var reached = OptionalLong.empty();
         for (var seen : Pods.changes(history, from, until)) {
             pods.apply(seen);
             if (goal.reachedBy(pods)) {
-                return OptionalLong.of(seen.at());
+                reached = OptionalLong.of(reached.orElse(seen.at()));
+            } else if (goal.counts(seen) && !seen.ready() && replacements.contains(seen.uid())) {
+                reached = OptionalLong.empty();
             }
         }
-        return OptionalLong.empty();
-    }
-
-    /** Whether a needed new pod is not Ready when the fault ends. One that disappears later may be terminating in a scale-in. */
-    private static boolean awaitsReplacement(History history, Goal goal, Pods before, Pods atEnd) {
-        var lasting = Pods.at(history, Long.MAX_VALUE).byUid();
-        return !goal.reachedBy(atEnd)
-                && atEnd.byUid().values().stream()
-                        .filter(pod -> goal.counts(pod) && !pod.ready())
-                        .map(Entry.PodSeen::uid)
-                        .anyMatch(uid ->
-                                lasting.containsKey(uid) && !before.byUid().containsKey(uid));
+        return reached;
     }
 
     /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
