@@ -60,11 +60,11 @@ final class OutageCauses {
                 this::besideOverload);
     }
 
-    /** The timeouts of an overload can outnumber the errors of a defect, and so hide it. */
+    /** The timeouts of an overload can outnumber the errors of stopping pods. Errors at other times may be its own. */
     private Optional<FoundCause> besideOverload() {
         return failure.withoutTimeouts(facts)
                 .filter(any -> failure.mayBeOverload(facts))
-                .flatMap(rest -> new OutageCauses(facts, rest).cause())
+                .flatMap(rest -> each((hop, workload) -> new Shutdowns(facts, rest, hop, workload).cause()))
                 .map(
                         found -> found.after(
                                 "Most failed requests timed out on a saturated host, and this cause explains only the others."));

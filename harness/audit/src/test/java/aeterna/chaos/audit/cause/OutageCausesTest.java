@@ -239,6 +239,12 @@ class OutageCausesTest {
     }
 
     @Test
+    void newPodsAreNotBlamedForTheErrorRepliesOfAnOverload() {
+        timesOutAfterRollout().add(new Entry.Saturated(Scene.at(5), Scene.at(55)));
+        noCause(scene.failing(30, 33, UNAVAILABLE).broken("recoveryTime"));
+    }
+
+    @Test
     void anOverloadDoesNotHideErrorsThatBreakThePromiseByThemselves() {
         timesOutAfterRollout().add(new Entry.Saturated(Scene.at(5), Scene.at(55)));
         scene.successor("web", "b").starts(0.1, 1).stops(40, 40.5, 0);
