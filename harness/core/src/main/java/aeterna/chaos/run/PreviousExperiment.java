@@ -37,7 +37,10 @@ public final class PreviousExperiment {
     }
 
     synchronized void ended(History history) {
-        hadSpareCpu = history.first(RunEvent.CpuShortage.class).isEmpty();
+        // An attempt that only lowered the rates has not waited long enough to show that the shortage lasts.
+        if (!history.metShortageWith(RunEvent.ShortageResponse.LOWER)) {
+            hadSpareCpu = history.first(RunEvent.CpuShortage.class).isEmpty();
+        }
         served = history.judged().verdict() == Verdict.HELD
                 ? ServedTime.of(history).stream()
                         .filter(ServedTime::hasBaseline)

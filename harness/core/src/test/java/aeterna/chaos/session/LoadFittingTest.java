@@ -223,6 +223,22 @@ class LoadFittingTest {
     }
 
     @Test
+    void theLowestLoadWaitsForTheShortageThatLoweredIt() {
+        rig.repetition = Repetition.of(2, false);
+        rig.load = () -> release.size() < 2
+                ? new LoadLevel(50, ShortageResponse.LOWER, true)
+                : new LoadLevel(25, ShortageResponse.REFUSE, true);
+        rig.onStep = step -> {
+            if (release.size() == 1 && step.startsWith(Phase.WARM_UP.label())) {
+                busyUntil = rig.time.nanos() + ofSeconds(100).toNanos();
+            }
+        };
+        run(0.4, same -> same);
+        assertThat(rates()).isEqualTo("50 50 25");
+        assertThat(release.get(2).injectedAt().orElseThrow()).isGreaterThan(busyUntil);
+    }
+
+    @Test
     void aLoadThatIsTheSubjectIsKept() {
         run(3, usual -> usual.surge(rig.service.writes(Histories.writer("surge", ofMillis(100)))));
         assertThat(rates()).isEqualTo("100");
