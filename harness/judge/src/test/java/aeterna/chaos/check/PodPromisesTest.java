@@ -143,16 +143,26 @@ class PodPromisesTest {
         "95, true, false, BROKEN, api had 2 of 3 pods Ready",
         "25, true, false, HELD, after 15 s",
         "85, true, false, BROKEN, after 75 s",
-        "95, false, true, HELD, after 10 s"
+        "95, false, true, BROKEN, api had 2 of 3 pods Ready"
     })
-    void aReplacementMustStayReadyUnlessItIsRemoved(
-            int second, boolean ready, boolean gone, Verdict verdict, String because) {
+    void aReplacementMustStayReady(int second, boolean ready, boolean gone, Verdict verdict, String because) {
         hit().api(11, "a", "node-1", false, true)
                 .api(20, "d", "node-4", true, false)
                 .api(21, "d", "node-4", false, false)
                 .api(second, "d", "node-4", ready, gone)
                 .healed(90);
         assertThatIs(whole(60), verdict, because);
+    }
+
+    @Test
+    void aLaterScaleInIsNoFailureOfTheReplacement() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(21, "d", "node-4", false, false);
+        histories.add(
+                new Diagnostic.PodStateSeen(nanos(21), "x/d", "d", "", PodState.of(PodState.PodStep.TERMINATING)));
+        api(85, "d", "node-4", false, true).healed(90);
+        assertThatIs(whole(60), Verdict.HELD, "after 10 s");
     }
 
     @Test

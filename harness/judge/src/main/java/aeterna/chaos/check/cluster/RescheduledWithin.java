@@ -1,15 +1,16 @@
 package aeterna.chaos.check.cluster;
 
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,6 +21,9 @@ import java.util.stream.Collectors;
  * fault must still be in place.
  */
 public record RescheduledWithin(Duration within, List<String> workloads) implements DeadlinePromise, WatchPromise {
+    /** A pod's state can be recorded this much later than its readiness. */
+    private static final Duration STATE_DELAY = Duration.ofSeconds(2);
+
     public RescheduledWithin {
         workloads = List.copyOf(workloads);
     }
@@ -124,20 +128,28 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         if (goal.reachedBy(pods)) {
             return OptionalLong.of(from);
         }
-        // A new pod that disappears later may only be terminating in a scale-in.
-        var replacements =
-                new HashSet<>(Pods.at(history, Long.MAX_VALUE).byUid().keySet());
-        replacements.removeAll(pods.byUid().keySet());
+        var before = Set.copyOf(pods.byUid().keySet());
         var reached = OptionalLong.empty();
         for (var seen : Pods.changes(history, from, until)) {
             pods.apply(seen);
             if (goal.reachedBy(pods)) {
                 reached = OptionalLong.of(reached.orElse(seen.at()));
-            } else if (goal.counts(seen) && !seen.ready() && replacements.contains(seen.uid())) {
+            } else if (goal.counts(seen)
+                    && !seen.ready()
+                    && !before.contains(seen.uid())
+                    && !isRemoved(history, seen)) {
                 reached = OptionalLong.empty();
             }
         }
         return reached;
+    }
+
+    /** Whether the pod is being deleted, as in a scale-in. Otherwise, it has failed. */
+    private static boolean isRemoved(History history, Entry.PodSeen pod) {
+        return pod.gone()
+                || history.all(Diagnostic.PodStateSeen.class)
+                        .filter(seen -> seen.uid().equals(pod.uid()) && seen.at() <= pod.at() + STATE_DELAY.toNanos())
+                        .anyMatch(seen -> seen.state().step() == PodState.PodStep.TERMINATING);
     }
 
     /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
