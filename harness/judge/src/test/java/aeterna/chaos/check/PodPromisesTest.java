@@ -154,15 +154,37 @@ class PodPromisesTest {
         assertThatIs(whole(60), verdict, because);
     }
 
-    @Test
-    void aLaterScaleInIsNoFailureOfTheReplacement() {
+    @ParameterizedTest
+    @CsvSource({
+        "21, false, true, HELD, after 10 s",
+        "80, false, true, HELD, after 10 s",
+        "21, false, false, VOID, without replacements",
+        "21, true, true, VOID, without replacements",
+        "80, true, true, VOID, without replacements"
+    })
+    void aDeletedReplacementCountsOnlyIfTheStackIsHealthyWithoutIt(
+            int second, boolean successor, boolean healthy, Verdict verdict, String because) {
         hit().api(11, "a", "node-1", false, true)
                 .api(20, "d", "node-4", true, false)
-                .api(21, "d", "node-4", false, false);
-        histories.add(
-                new Diagnostic.PodStateSeen(nanos(21), "x/d", "d", "", PodState.of(PodState.PodStep.TERMINATING)));
-        api(85, "d", "node-4", false, true).healed(90);
-        assertThatIs(whole(60), Verdict.HELD, "after 10 s");
+                .api(second, "d", "node-4", false, true)
+                .healed(90);
+        if (successor) {
+            api(95, "e", "node-1", true, false);
+        }
+        if (healthy) {
+            histories.add(new Entry.Redundant(nanos(100)));
+        }
+        assertThatIs(whole(60), verdict, because);
+    }
+
+    @Test
+    void aReplacementThatFailsAfterTheLimitAndReturnsIsNoScaleIn() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(75, "d", "node-4", false, false)
+                .api(85, "d", "node-4", true, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "after 75 s");
     }
 
     @Test

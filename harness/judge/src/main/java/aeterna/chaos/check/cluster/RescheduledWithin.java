@@ -1,11 +1,9 @@
 package aeterna.chaos.check.cluster;
 
-import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -21,9 +19,6 @@ import java.util.stream.Collectors;
  * fault must still be in place.
  */
 public record RescheduledWithin(Duration within, List<String> workloads) implements DeadlinePromise, WatchPromise {
-    /** A pod's state can be recorded this much later than its readiness. */
-    private static final Duration STATE_DELAY = Duration.ofSeconds(2);
-
     public RescheduledWithin {
         workloads = List.copyOf(workloads);
     }
@@ -98,7 +93,8 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             var goal = Goal.of(history, act.get(), workload);
             var whole = rescheduledAt(history, goal, from, until);
             var limit = Math.min(until, from + within.toNanos());
-            if (whole.orElse(Long.MAX_VALUE) > limit && scaledIn(history, goal, from, limit)) {
+            var missedAt = goal.reachedBy(Pods.at(history, limit)) ? until : limit;
+            if (whole.orElse(Long.MAX_VALUE) > limit && scaledIn(history, goal, from, missedAt)) {
                 shrunk.add(workload);
                 continue;
             }
@@ -137,19 +133,19 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             } else if (goal.counts(seen)
                     && !seen.ready()
                     && !before.contains(seen.uid())
-                    && !isRemoved(history, seen)) {
+                    && !(seen.gone() && healthyWith(goal.ready(pods), goal.workload(), history))) {
                 reached = OptionalLong.empty();
             }
         }
         return reached;
     }
 
-    /** Whether the pod is being deleted, as in a scale-in. Otherwise, it has failed. */
-    private static boolean isRemoved(History history, Entry.PodSeen pod) {
-        return pod.gone()
-                || history.all(Diagnostic.PodStateSeen.class)
-                        .filter(seen -> seen.uid().equals(pod.uid()) && seen.at() <= pod.at() + STATE_DELAY.toNanos())
-                        .anyMatch(seen -> seen.state().step() == PodState.PodStep.TERMINATING);
+    /** Whether the stack became healthy with no more pods than that. This tells a scale-in from a successor that cannot be created. */
+    private static boolean healthyWith(long pods, String workload, History history) {
+        return history.first(Entry.Redundant.class)
+                .filter(healthy ->
+                        Pods.at(history, healthy.at()).ready(workload).size() <= pods)
+                .isPresent();
     }
 
     /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
@@ -164,7 +160,10 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         }
         var remaining =
                 pods.names(pod -> Pods.workload(pod).equals(goal.workload())).size();
-        return remaining > 0 && remaining == goal.ready(pods) && remaining + deleted >= goal.number();
+        return remaining > 0
+                && !goal.reachedBy(pods)
+                && remaining == goal.ready(pods)
+                && remaining + deleted >= goal.number();
     }
 
     /** For pods that are still missing, the time is a lower bound. Unschedulable pods have no time. */
