@@ -36,6 +36,7 @@ class BackupRestoreScenario {
                                 stack.everythingReady(),
                                 stack.backup().archiving(),
                                 stack.backup().fullBackup())
+                        .beginWhen(stack.backup().recentBackup())
                         .under(RestoredWrites.through(postgres.direct(), ofSeconds(4), stack.backup()::asOf))
                         .warmUp(80)
                         .inject(TruncateTable.of(postgres.primary(), Postgres.DATABASE, SqlEndpoint.TABLE))

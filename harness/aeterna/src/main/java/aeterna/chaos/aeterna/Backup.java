@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.apiguardian.api.API;
 import tools.jackson.databind.JsonNode;
@@ -62,6 +63,9 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     /** A few files queue up while the object store is busy, or after a failover. More indicate a backlog. */
     private static final int WAITING_FILES = 8;
+
+    /** A restore replays all WAL since the base backup. Under load, each hour of it takes more than a minute. */
+    private static final Duration RECENT = Duration.ofMinutes(15);
 
     private static final Duration ARCHIVED_WITHIN = Duration.ofMinutes(1);
     private static final Duration RESTORED_WITHIN = Duration.ofMinutes(4);
@@ -166,6 +170,19 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         return SteadyCheck.named(FULL_BACKUP, this::ensureFullBackup);
     }
 
+    /** Passes when a base backup is at most 15 minutes old, so that a restore has little WAL to replay. Otherwise, it starts one. */
+    public SteadyCheck recentBackup() {
+        return SteadyCheck.named("backup: a base backup is recent", () -> {
+            var last = lastSuccess();
+            if (last.isEmpty() || Instant.parse(last).plus(RECENT).isAfter(clock.wallTime())) {
+                return ensureFullBackup();
+            }
+            startBackupAfter(last);
+            answerFailure();
+            return new Look(false, "the last base backup is from " + last + ": " + lastMessage());
+        });
+    }
+
     private Look ensureFullBackup() {
         var look = lookForFullBackup();
         if (!look.steady()) {
@@ -175,13 +192,18 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
     }
 
     private Look lookForFullBackup() {
-        var last = recoveryWindow().path("lastSuccessfulBackupTime").asString("");
+        var last = lastSuccess();
         return last.isEmpty()
-                ? new Look(
-                        false,
-                        "the object store has no base backup: "
-                                + lastBackup().path("message").asString("no backup has started"))
+                ? new Look(false, "the object store has no base backup: " + lastMessage())
                 : new Look(true, "base backup from " + last);
+    }
+
+    private String lastSuccess() {
+        return recoveryWindow().path("lastSuccessfulBackupTime").asString("");
+    }
+
+    private String lastMessage() {
+        return lastBackup().path("message").asString("no backup has started");
     }
 
     /** The plugin's status: the earliest recovery point, and the last successful and failed backups. */
@@ -224,13 +246,17 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         ensureFullBackup();
     }
 
-    /** Retries a failed backup, because the schedule would wait a day. Naming it after the failure makes this idempotent. */
+    /** Retries a failed backup, because the schedule would wait a day. */
     private void answerFailure() {
         if (lastBackup().path("reason").asString("").equals("LastBackupFailed")) {
-            var failure =
-                    recoveryWindow().path("lastFailedBackupTime").asString("").replaceAll("\\D", "");
-            cluster.apply(onDemand.apply("backup.yaml", Map.of("backup.name", "aeterna-postgres-again" + failure)));
+            startBackupAfter(recoveryWindow().path("lastFailedBackupTime").asString(""));
         }
+    }
+
+    /** Naming the backup after its predecessor's time makes this idempotent. */
+    private void startBackupAfter(String time) {
+        cluster.apply(onDemand.apply(
+                "backup.yaml", Map.of("backup.name", "aeterna-postgres-again" + time.replaceAll("\\D", ""))));
     }
 
     /**
@@ -259,7 +285,8 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
      * Restores the database as of a point in time into a separate Cluster. The original database is not changed.
      *
      * @param time after the end of the first base backup; the archive must contain a later commit, see {@link #archiveNow}
-     * @throws Problem if the restore fails; the message includes the last log lines
+     * @throws Problem if the restore fails; the message includes the last log lines. Its cause is a {@link TimeoutException}
+     *     if the restore has only not finished
      */
     public RestoredDatabase restoreTo(Instant time) {
         var manifest = onDemand.apply(
@@ -274,14 +301,21 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         var ended = clock.eventually(
                 RESTORED_WITHIN, Duration.ofMillis(500), () -> serves() || failed().isPresent(), Boolean::booleanValue);
         var failed = failed();
-        if (ended.isEmpty() || failed.isPresent()) {
+        if (failed.isPresent()) {
             throw new Problem(
-                    "the database as of " + time + " could not be restored: "
-                            + failed.map(pod -> "the recovery Job failed\n"
-                                            + cluster.log(namespace, pod.name(), false, LOG_LINES))
-                                    .orElseGet(() -> "timed out after " + RESTORED_WITHIN.toMinutes() + " min, "
-                                            + CloudNativePg.look(scratch(), 1).seen()),
+                    "the database as of " + time + " could not be restored: the recovery Job failed\n"
+                            + cluster.log(namespace, failed.get().name(), false, LOG_LINES),
                     "Restore to a time between the first backup and the last archived commit.");
+        }
+        if (ended.isEmpty()) {
+            var state = CloudNativePg.look(scratch(), 1).seen();
+            // It would take CPU time from the next experiment.
+            remove(manifest);
+            throw new Problem(
+                    "the restore to " + time + " did not finish within " + RESTORED_WITHIN.toMinutes() + " min: "
+                            + state,
+                    "Read the recovery Job's log in the evidence. If it was replaying WAL, begin with recentBackup().",
+                    new TimeoutException());
         }
         return new RestoredDatabase(cluster, namespace, RESTORED + "-1", () -> remove(manifest));
     }
@@ -313,7 +347,8 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
             throw new Problem(
                     "the pods of the restored cluster " + RESTORED + " were not deleted in time",
                     "Delete them with `./chaos kubectl -n " + namespace + " delete pod -l cnpg.io/cluster=" + RESTORED
-                            + " --force`.");
+                            + " --force`.",
+                    new TimeoutException());
         }
     }
 

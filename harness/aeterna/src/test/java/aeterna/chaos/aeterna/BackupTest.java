@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fakes.FakeCluster;
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class BackupTest {
@@ -23,6 +26,7 @@ class BackupTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private final Map<String, String> filled = new HashMap<>();
+    private final FakeTime time = new FakeTime();
     private final Backup backup = new Backup(
             cluster,
             "aeterna",
@@ -36,7 +40,7 @@ class BackupTest {
                 filled.putAll(values);
                 return file;
             },
-            Timekeeper.system());
+            time);
     private String archiver = "f|0|000000020000000000000009|-";
 
     BackupTest() {
@@ -133,6 +137,27 @@ class BackupTest {
     }
 
     @Test
+    void anOldBaseBackupIsFollowedByANewOne() {
+        cluster.objects.put(OBJECT_STORE, window("\"lastSuccessfulBackupTime\":\"" + time.wallTime() + "\""));
+        time.pass(Duration.ofMinutes(14));
+        assertThat(backup.recentBackup().look().steady()).isTrue();
+        assertThat(cluster.acts).doesNotContain("apply backup.yaml");
+
+        time.pass(Duration.ofMinutes(2));
+        assertThat(backup.recentBackup().look().steady()).isFalse();
+        assertThat(cluster.acts).contains("apply backup.yaml");
+        assertThat(filled).containsEntry("backup.name", "aeterna-postgres-again20260101000000");
+    }
+
+    @Test
+    void aRestoreThatDoesNotFinishTimesOutAndIsRemoved() {
+        assertThatThrownBy(() -> backup.restoreTo(Instant.EPOCH))
+                .hasMessageContaining("did not finish within 4 min")
+                .hasCauseInstanceOf(TimeoutException.class);
+        assertThat(cluster.acts).last().isEqualTo("delete restored.yaml");
+    }
+
+    @Test
     void isNotSetUpBeforeWalIsArchived() {
         archiver = "t|1|-|000000010000000000000001";
 
@@ -182,7 +207,8 @@ class BackupTest {
         assertThatThrownBy(() -> backup.restoreTo(Instant.EPOCH))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("as of 1970-01-01T00:00:00Z could not be restored: the recovery Job failed")
-                .hasMessageContaining("recovery ended before");
+                .hasMessageContaining("recovery ended before")
+                .hasNoCause();
     }
 
     @Test

@@ -33,7 +33,8 @@ public final class RestoredWrites {
      * Sends 30 writes per second over new and reused connections.
      *
      * @param pointAfter the restore point, counted from the start of the clients; must be positive and before the fault
-     * @param restore restores the database to the given time
+     * @param restore restores the database to the given time. An exception counts as the loss of all writes, unless its cause is a
+     *     {@link TimeoutException}: the content of an unfinished restore is unknown
      */
     public static Workload through(Endpoint endpoint, Duration pointAfter, Function<Instant, RestoredCopy> restore) {
         return new Workload() {
@@ -96,7 +97,11 @@ public final class RestoredWrites {
             if (!time.until(ATTEMPT, LOOK, begun::isDone)) {
                 throw new TimeoutException("the restore is still in progress");
             }
-            return begun.isCompletedExceptionally() ? Map.of() : begun.join().kept(prefix);
+            var failure = begun.handle((restored, thrown) -> thrown).join();
+            if (failure instanceof RuntimeException unfinished && unfinished.getCause() instanceof TimeoutException) {
+                throw unfinished;
+            }
+            return failure == null ? begun.join().kept(prefix) : Map.of();
         }
 
         private synchronized CompletableFuture<RestoredCopy> begin() {

@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +107,14 @@ class RestoredWritesTest {
             assertThat(one.copies()).hasSize(1);
         });
         assertThat(closed).isEqualTo(1);
+    }
+
+    @Test
+    void anUnfinishedRestoreIsUnreadableRatherThanEmpty() {
+        assertThatThrownBy(() -> readBack(point -> {
+                    throw new Problem("still replaying", "Wait.", new TimeoutException());
+                }))
+                .hasMessageContaining("still replaying");
     }
 
     @Test
