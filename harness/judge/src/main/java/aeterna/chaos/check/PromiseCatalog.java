@@ -174,7 +174,7 @@ public final class PromiseCatalog {
             new PromiseReference(
                     "exactRestore",
                     "A point-in-time restore has exactly the writes before its point.",
-                    "One side of the point has no writes"),
+                    "One side of the point has no writes, or the restore timed out"),
             new PromiseReference(
                     "noUnwrittenValueRead", "Reads return only written values. The promises about reads add it.", ""),
             new PromiseReference(
