@@ -4,8 +4,9 @@ from: base
 harness:
   anchor: aeterna.chaos.probe.ProbeMain
   packages: [client, extension, format, model, probe, time, workload, yaml]
-  libraries: [awaitility, commons-pool2, gson, hamcrest, jackson-annotations, jackson-core, jackson-databind, jedis, json, kotlin-stdlib,
-              okhttp-jvm, okio-jvm, postgresql, redis-authx-core, slf4j-api, snakeyaml-engine, json-path, json-smart, accessors-smart]
+  libraries: [awaitility, commons-lang3, commons-pool2, gson, hamcrest, jackson-annotations, jackson-core, jackson-databind, jedis, json,
+              kotlin-stdlib, okhttp-jvm, okio-jvm, postgresql, redis-authx-core, slf4j-api, snakeyaml-engine, json-path, json-smart,
+              accessors-smart]
   # Left out in a project that does not depend on aeterna-chaos-drivers.
   drivers:
     anchor: aeterna.chaos.driver.DraftLogin

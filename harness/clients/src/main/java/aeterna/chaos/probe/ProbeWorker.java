@@ -57,6 +57,9 @@ final class ProbeWorker implements AutoCloseable {
             return answerTo(request, arguments);
         } catch (IllegalArgumentException | IndexOutOfBoundsException invalid) {
             return answer(Reply.fail(String.valueOf(invalid.getMessage())));
+        } catch (LinkageError missing) {
+            // After an Error, the JDK's HTTP server leaves the connection open, which looks like a network problem.
+            return answer(Reply.fail("the probe image cannot load a class: " + missing));
         }
     }
 

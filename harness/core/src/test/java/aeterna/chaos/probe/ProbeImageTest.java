@@ -17,7 +17,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +32,7 @@ import java.util.regex.Pattern;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,10 +46,48 @@ class ProbeImageTest {
     @TempDir
     private Path folder;
 
+    @BeforeEach
+    void copyTheImagesJars() throws IOException {
+        Recipes.read(Path.of("images")).get("probe").harness().orElseThrow().copyTo(folder.resolve("lib"));
+    }
+
+    /** A running probe loads only the classes that its responses need, such as those for an HTML page. */
+    @Test
+    void theImageHasEveryClassThatTheProbeCanReach() throws IOException {
+        var entryPoints = new ArrayList<>(List.of(ProbeMain.class.getName()));
+        ClientSection.protocols().all().stream()
+                .filter(BuiltInProtocols::shipped)
+                .forEach(protocol -> entryPoints.add(protocol.getClass().getName()));
+        var needed = ReachableClasses.in(folder.resolve("lib/aeterna-chaos.jar"), entryPoints);
+        var jars = new ArrayList<URL>();
+        try (var files = Files.newDirectoryStream(folder.resolve("lib"))) {
+            for (var file : files) {
+                jars.add(file.toUri().toURL());
+            }
+        }
+        try (var image = new URLClassLoader(jars.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+            assertThat(needed)
+                    .contains("okhttp3.OkHttpClient")
+                    // The JVM ignores a missing annotation.
+                    .filteredOn(name -> !name.startsWith("org.apiguardian."))
+                    .filteredOn(name -> image.getResource(name.replace('.', '/') + ".class") == null)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aMissingClassIsNamed() throws IOException {
+        try (var jar = FileSystems.newFileSystem(folder.resolve("lib/aeterna-chaos.jar"))) {
+            Files.delete(jar.getPath("aeterna/chaos/probe/ProbeRun.class"));
+        }
+        withProbe(
+                List.of(),
+                port -> assertThat(error(port, "start/1/zone-a")).contains("cannot load a class", "ProbeRun"));
+    }
+
     /** Elliptic curves are in a module of their own, and a TLS handshake loads classes that a closed connection does not. */
     @Test
     void aProbeSpeaksEveryProtocolAndHttp2OverMutualTls() throws Exception {
-        Recipes.read(Path.of("images")).get("probe").harness().orElseThrow().copyTo(folder.resolve("lib"));
         var certificates = new TestCertificates(folder);
         try (var closing = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
                 var secure = new MockWebServer()) {
@@ -55,7 +97,10 @@ class ProbeImageTest {
             secure.useHttps(certificates.server().getSocketFactory());
             secure.requireClientAuth();
             secure.start(InetAddress.getLoopbackAddress(), 0);
-            secure.enqueue(new MockResponse.Builder().build());
+            secure.enqueue(new MockResponse.Builder()
+                    .addHeader("Content-Type", "text/html")
+                    .body("<html><title>Shop</title></html>")
+                    .build());
             var clients = new ArrayList<PlannedClient>();
             var protocols = ClientSection.protocols().all().stream()
                     .filter(BuiltInProtocols::shipped)
@@ -150,7 +195,9 @@ class ProbeImageTest {
     }
 
     private static String ask(int port, String path) throws IOException {
-        try (var answer = URI.create("http://127.0.0.1:" + port + path).toURL().openStream()) {
+        var request = URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
+        request.setReadTimeout(60_000);
+        try (var answer = request.getInputStream()) {
             return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
