@@ -188,6 +188,26 @@ class PodPromisesTest {
     }
 
     @Test
+    void theOtherPodsMustStayReadyToo() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(21, "b", "node-2", false, true)
+                .api(22, "c", "node-3", false, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 1 of 3 pods Ready");
+    }
+
+    @Test
+    void aScaleInMayRemoveAnOlderPodAfterTheReplacementIsReady() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(21, "b", "node-2", false, true)
+                .healed(90);
+        histories.add(new Entry.Redundant(nanos(100)));
+        assertThatIs(whole(60), Verdict.HELD, "after 10 s");
+    }
+
+    @Test
     void itTookTooLong() {
         hit().api(11, "a", "node-1", false, true)
                 .api(85, "d", "node-4", true, false)

@@ -118,13 +118,12 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
     }
 
-    /** A needed replacement that stops being Ready restarts the wait. */
+    /** A needed pod that stops being Ready restarts the wait. */
     private static OptionalLong rescheduledAt(History history, Goal goal, long from, long until) {
         var pods = Pods.at(history, from);
         if (goal.reachedBy(pods)) {
             return OptionalLong.of(from);
         }
-        var before = Set.copyOf(pods.byUid().keySet());
         var reached = OptionalLong.empty();
         for (var seen : Pods.changes(history, from, until)) {
             pods.apply(seen);
@@ -132,7 +131,6 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                 reached = OptionalLong.of(reached.orElse(seen.at()));
             } else if (goal.counts(seen)
                     && !seen.ready()
-                    && !before.contains(seen.uid())
                     && !(seen.gone() && healthyWith(goal.ready(pods), goal.workload(), history))) {
                 reached = OptionalLong.empty();
             }
