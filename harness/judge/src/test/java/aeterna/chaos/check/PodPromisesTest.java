@@ -177,6 +177,30 @@ class PodPromisesTest {
         assertThatIs(whole(60), verdict, because);
     }
 
+    /** A Java scenario's health checks need not cover the workload. */
+    @Test
+    void aPendingSuccessorRulesOutAScaleIn() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(21, "d", "node-4", false, true)
+                .api(22, "e", "", false, false)
+                .healed(90);
+        histories.add(new Entry.Redundant(nanos(100)));
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 pods Ready");
+    }
+
+    @Test
+    void aPodThatHadEndedDoesNotHideAScaleIn() {
+        histories.add(new Diagnostic.PodStateSeen(0, "x/e", "e", "", PodState.of(PodState.PodStep.ENDED)));
+        api(0, "e", "node-2", false, false)
+                .hit()
+                .api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(21, "d", "node-4", false, true)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.VOID, "without replacements");
+    }
+
     @Test
     void aReplacementThatFailsAfterTheLimitAndReturnsIsNoScaleIn() {
         hit().api(11, "a", "node-1", false, true)

@@ -31,9 +31,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     private record Goal(String workload, Set<String> hit, int number, Set<String> ignored) {
         static Goal of(History history, Entry.Injecting injection, String workload) {
             Set<String> hit = injection.planned().hit().nodes();
-            var ended = Pods.endedBy(history, injection.at());
-            var needed = Pods.at(history, injection.at()).byUid().values().stream()
-                    .filter(pod -> Pods.workload(pod).equals(workload) && !ended.contains(pod.uid()))
+            var needed = existing(history, workload, injection.at()).stream()
                     .collect(Collectors.partitioningBy(
                             pod -> pod.ready() || hit.contains(pod.node()),
                             Collectors.mapping(Entry.PodSeen::uid, Collectors.toSet())));
@@ -138,12 +136,19 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         return reached;
     }
 
-    /** Whether the stack became healthy with no more pods than that. This tells a scale-in from a successor that cannot be created. */
+    /** Whether the stack became healthy with no more pods than that. This tells a scale-in from a missing successor. */
     private static boolean healthyWith(long pods, String workload, History history) {
         return history.first(Entry.Redundant.class)
-                .filter(healthy ->
-                        Pods.at(history, healthy.at()).ready(workload).size() <= pods)
+                .filter(healthy -> existing(history, workload, healthy.at()).size() <= pods)
                 .isPresent();
+    }
+
+    /** The workload's pods that had not ended at that moment, Ready or not. */
+    private static List<Entry.PodSeen> existing(History history, String workload, long moment) {
+        var ended = Pods.endedBy(history, moment);
+        return Pods.at(history, moment).byUid().values().stream()
+                .filter(pod -> Pods.workload(pod).equals(workload) && !ended.contains(pod.uid()))
+                .toList();
     }
 
     /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
@@ -156,8 +161,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             }
             pods.apply(seen);
         }
-        var remaining =
-                pods.names(pod -> Pods.workload(pod).equals(goal.workload())).size();
+        var remaining = existing(history, goal.workload(), until).size();
         return remaining > 0
                 && !goal.reachedBy(pods)
                 && remaining == goal.ready(pods)
