@@ -7,6 +7,7 @@ import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.LedgerEvent;
+import aeterna.chaos.model.Pods;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Undo;
@@ -119,16 +120,10 @@ public final class VerdictConditions {
         return !watched.isEmpty() && !watched.contains(mount.replaceFirst("/.*", ""));
     }
 
-    /** Empty unless nodes were hit: node timers play no part when only pods fail, or nodes are only drained. */
+    /** Empty unless nodes may have failed. */
     private static Optional<String> timers(History history) {
         var conditions = conditions(history);
-        var nodesHit = history.injection()
-                .map(Entry.Injecting::planned)
-                .filter(fault -> !onlyDrains(fault))
-                .map(Injected::hit)
-                .filter(hit -> !hit.nodes().isEmpty() || !hit.zones().isEmpty())
-                .isPresent();
-        if (!nodesHit
+        if (history.injection().filter(act -> mayFailNodes(history, act)).isEmpty()
                 || (conditions.laterDetection().isZero()
                         && conditions.laterEviction().isZero())) {
             return Optional.empty();
@@ -138,8 +133,20 @@ public final class VerdictConditions {
                 + Words.of(conditions.laterEviction()) + " to pod eviction");
     }
 
-    private static boolean onlyDrains(Injected fault) {
-        return !fault.undo().isEmpty() && fault.undo().stream().allMatch(Undo.Uncordon.class::isInstance);
+    /** A drain fails no node. A traffic rule, such as added latency, did not if the nodes' pods stayed Ready. */
+    private static boolean mayFailNodes(History history, Entry.Injecting act) {
+        var fault = act.planned();
+        var hit = fault.hit();
+        if ((hit.nodes().isEmpty() && hit.zones().isEmpty()) || undoneOnlyBy(fault, Undo.Uncordon.class)) {
+            return false;
+        }
+        return !undoneOnlyBy(fault, Undo.ClearTraffic.class)
+                || Pods.changes(history, act.at(), Long.MAX_VALUE).stream()
+                        .anyMatch(pod -> !pod.ready() && hit.nodes().contains(pod.node()));
+    }
+
+    private static boolean undoneOnlyBy(Injected fault, Class<? extends Undo> kind) {
+        return !fault.undo().isEmpty() && fault.undo().stream().allMatch(kind::isInstance);
     }
 
     static List<String> caveats(History history) {

@@ -195,12 +195,26 @@ class ServiceReportTest {
     void aDrainDependsOnNodeTimersOnlyIfANodeFailsToo() {
         var drain = new Undo.Uncordon(NODE.nodes());
 
-        assertThat(notesOfNodeFault(drain)).containsExactly(CAVEAT);
-        assertThat(notesOfNodeFault(drain, new Undo.PowerOn(NODE.nodes()))).containsExactly(TIMERS, CAVEAT);
+        assertThat(notesOfNodeFault(List.of(), drain)).containsExactly(CAVEAT);
+        assertThat(notesOfNodeFault(List.of(), drain, new Undo.PowerOn(NODE.nodes())))
+                .containsExactly(TIMERS, CAVEAT);
     }
 
-    private static List<String> notesOfNodeFault(Undo... rollback) {
+    @Test
+    void aTrafficRuleDependsOnNodeTimersOnlyIfAPodOfItsNodesStopsBeingReady() {
+        var rule = new Undo.ClearTraffic("tag");
+        var late = Duration.ofHours(1).toNanos();
+        var onNode = new Entry.PodSeen(
+                late, "shop/kv-0", "0", 0, "StatefulSet/kv", NODE.nodes().first(), false, false);
+        var elsewhere = new Entry.PodSeen(late, "shop/kv-1", "1", 0, "StatefulSet/kv", "elsewhere", false, false);
+
+        assertThat(notesOfNodeFault(List.of(elsewhere), rule)).containsExactly(CAVEAT);
+        assertThat(notesOfNodeFault(List.of(onNode), rule)).containsExactly(TIMERS, CAVEAT);
+    }
+
+    private static List<String> notesOfNodeFault(List<Entry> events, Undo... rollback) {
         var entries = new ArrayList<>(history(NODE).entries());
+        entries.addAll(events);
         entries.replaceAll(entry -> entry instanceof Entry.Injecting act
                 ? new Entry.Injecting(act.at(), new Injected(NODE, List.of(rollback)))
                 : entry);
