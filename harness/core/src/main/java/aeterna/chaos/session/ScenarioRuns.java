@@ -196,6 +196,7 @@ public final class ScenarioRuns {
                         tested.journal(),
                         repeat.histories().masking(tested.setup().mask()),
                         (experiment, trial) -> context(
+                                experiment,
                                 setting.with(trial, setting.seed()),
                                 repeat.trial().folder(),
                                 LoadPlanner.sameAs(setting)),
@@ -215,14 +216,16 @@ public final class ScenarioRuns {
                 .filter(series -> series.scenario().equals(setting.scenario()))
                 .map(series -> series.attemptsAt(setting.trial().number()))
                 .forEach(tested::prepareRepeat);
-        return context(setting, record.earlier(deployed()).folder(), loads.next(experiment, setting, deployed()));
+        return context(
+                experiment, setting, record.earlier(deployed()).folder(), loads.next(experiment, setting, deployed()));
     }
 
-    private RunContext context(Setting setting, RunDirectory folder, LoadLevel load) {
+    private RunContext context(Experiment experiment, Setting setting, RunDirectory folder, LoadLevel load) {
         progress.at(setting);
         var setup = tested.setup();
         var stack = tested.stack();
-        var watch = StackObservers.of(setup.testbed(), stack, setup.plan().otherNamespaces(), time);
+        var watch =
+                StackObservers.of(setup.testbed(), stack, setup.plan().otherNamespaces(), experiment.promises(), time);
         var namespaces = Stream.concat(Stream.of(stack.namespace()), setup.plan().otherNamespaces().stream());
         var inspection = Optional.of(new PodInspection(setup.testbed(), namespaces.toList(), time))
                 .filter(any -> setup.testbed().disposable());

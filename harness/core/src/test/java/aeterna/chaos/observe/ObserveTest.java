@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cluster.CpuWaitListener;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.state.DesiredReplicas;
 import aeterna.chaos.cluster.state.EndpointsStatus;
 import aeterna.chaos.cluster.state.LeaseStatus;
 import aeterna.chaos.cluster.state.Subscription;
@@ -95,6 +96,25 @@ class ObserveTest {
                         new Entry.LockSeen(5_000_000, "db", "", length),
                         new Entry.Trouble(5_000_000, "lease watch", "away"));
         assertThat(cluster.leases).isNull();
+    }
+
+    @Test
+    void desiredReplicasAreRecordedWhenTheyChange() {
+        var entries = new ArrayList<Entry>();
+        try (var watch = new ReplicaWatch(cluster, "aeterna", time).watch(entries::add)) {
+            cluster.replicas.seen(new DesiredReplicas("api", 3));
+            cluster.replicas.seen(new DesiredReplicas("db", 3));
+            cluster.replicas.seen(new DesiredReplicas("api", 3));
+            cluster.replicas.seen(new DesiredReplicas("api", 2));
+            cluster.replicas.missed("away");
+        }
+        assertThat(entries)
+                .containsExactly(
+                        new RunEvent.ReplicasSeen(0, "api", 3),
+                        new RunEvent.ReplicasSeen(0, "db", 3),
+                        new RunEvent.ReplicasSeen(0, "api", 2),
+                        new Entry.Trouble(0, "replicas watch", "away"));
+        assertThat(cluster.replicas).isNull();
     }
 
     @Test

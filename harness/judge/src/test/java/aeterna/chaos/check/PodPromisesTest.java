@@ -10,6 +10,7 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Zone;
@@ -48,6 +49,11 @@ class PodPromisesTest {
         seen(0, "s-0", "node-1", STORE, true, false).seen(0, "s-1", "node-2", STORE, true, false);
         histories.add(new Entry.Injecting(
                 nanos(10), new Injected(BlastRadius.of(List.of(), List.of("node-1"), List.of()), List.of())));
+        return this;
+    }
+
+    private PodPromisesTest desired(long second, int replicas) {
+        histories.add(new RunEvent.ReplicasSeen(nanos(second), "api", replicas));
         return this;
     }
 
@@ -154,51 +160,48 @@ class PodPromisesTest {
         assertThatIs(whole(60), verdict, because);
     }
 
+    /** The stack is healthy at the end, because a Java scenario's health checks need not cover the workload. */
     @ParameterizedTest
     @CsvSource({
-        "21, false, true, HELD, after 10 s",
-        "80, false, true, HELD, after 10 s",
-        "21, false, false, VOID, without replacements",
-        "21, true, true, VOID, without replacements",
-        "80, true, true, VOID, without replacements"
+        "21, 21, 2, HELD, after 10 s",
+        "80, 80, 2, HELD, after 10 s",
+        "21, 22, 2, HELD, after 10 s",
+        "21, 0, 3, BROKEN, api had 2 of 3 pods Ready",
+        "80, 0, 3, BROKEN, api had 2 of 3 pods Ready",
+        "21, 21, 4, BROKEN, api had 2 of 3 pods Ready",
+        "21, 21, 0, BROKEN, api had 2 of 3 pods Ready",
+        "21, 40, 2, VOID, api scaled in before all pods were replaced",
+        "21, 80, 2, BROKEN, api had 2 of 3 pods Ready"
     })
-    void aDeletedReplacementCountsOnlyIfTheStackIsHealthyWithoutIt(
-            int second, boolean successor, boolean healthy, Verdict verdict, String because) {
-        hit().api(11, "a", "node-1", false, true)
-                .api(20, "d", "node-4", true, false)
-                .api(second, "d", "node-4", false, true)
-                .healed(90);
-        if (successor) {
-            api(95, "e", "node-1", true, false);
-        }
-        if (healthy) {
-            histories.add(new Entry.Redundant(nanos(100)));
-        }
-        assertThatIs(whole(60), verdict, because);
-    }
-
-    /** A Java scenario's health checks need not cover the workload. */
-    @Test
-    void aPendingSuccessorRulesOutAScaleIn() {
-        hit().api(11, "a", "node-1", false, true)
-                .api(20, "d", "node-4", true, false)
-                .api(21, "d", "node-4", false, true)
-                .api(22, "e", "", false, false)
-                .healed(90);
-        histories.add(new Entry.Redundant(nanos(100)));
-        assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 pods Ready");
-    }
-
-    @Test
-    void aPodThatHadEndedDoesNotHideAScaleIn() {
-        histories.add(new Diagnostic.PodStateSeen(0, "x/e", "e", "", PodState.of(PodState.PodStep.ENDED)));
-        api(0, "e", "node-2", false, false)
+    void aDeletedReplacementCountsOnlyAfterAScaleIn(
+            int deleted, int scaled, int replicas, Verdict verdict, String because) {
+        desired(0, 3)
                 .hit()
                 .api(11, "a", "node-1", false, true)
                 .api(20, "d", "node-4", true, false)
-                .api(21, "d", "node-4", false, true)
+                .api(deleted, "d", "node-4", false, true)
+                .desired(scaled, replicas)
                 .healed(90);
-        assertThatIs(whole(60), Verdict.VOID, "without replacements");
+        histories.add(new Entry.Redundant(nanos(100)));
+        assertThatIs(whole(60), verdict, because);
+    }
+
+    @Test
+    void aScaleInExplainsOnlyThePodsThatItRemoves() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .desired(21, 2)
+                .api(21, "d", "node-4", false, true)
+                .api(22, "b", "node-2", false, true)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 1 of 3 pods Ready");
+    }
+
+    @Test
+    void theScaleInOfAnotherWorkloadExplainsNothing() {
+        hit().api(11, "a", "node-1", false, true).healed(90);
+        histories.add(new RunEvent.ReplicasSeen(nanos(20), "store", 1));
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 pods Ready");
     }
 
     @Test
@@ -225,9 +228,9 @@ class PodPromisesTest {
     void aScaleInMayRemoveAnOlderPodAfterTheReplacementIsReady() {
         hit().api(11, "a", "node-1", false, true)
                 .api(20, "d", "node-4", true, false)
+                .desired(21, 2)
                 .api(21, "b", "node-2", false, true)
                 .healed(90);
-        histories.add(new Entry.Redundant(nanos(100)));
         assertThatIs(whole(60), Verdict.HELD, "after 10 s");
     }
 
@@ -254,10 +257,11 @@ class PodPromisesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, VOID, as in a scale-in", "80, BROKEN, api had 2 of 3 pods Ready"})
+    @CsvSource({"20, VOID, api scaled in", "80, BROKEN, api had 2 of 3 pods Ready"})
     void aScaleInProvesNothingUnlessTheLimitHadPassed(int second, Verdict verdict, String because) {
         hit().api(11, "a", "node-1", false, true)
                 .api(12, "d", "node-4", false, false)
+                .desired(second, 2)
                 .api(second, "d", "node-4", false, true)
                 .healed(90);
         assertThatIs(whole(60), verdict, because);

@@ -105,6 +105,7 @@ class HistoryFileTest {
                 .add(new Diagnostic.ContainerSeen(8, "uid", "web", "sh", true, List.of("/data/lock"), List.of("/data")))
                 .add(new Diagnostic.InNamespace(8, "c", new Entry.RouteSeen(8, "db", List.of("db-0"))))
                 .add(new Diagnostic.CpuThrottled(8, Map.of("uid", seconds)))
+                .add(new RunEvent.ReplicasSeen(8, "web", 2))
                 .add(new RunEvent.WaitingForVolumes(8, Set.of("uid")))
                 .add(new Diagnostic.NewLogLines(8, "a/b", List.of(new Diagnostic.LogLine(7, 8, 2, "refused"))))
                 .add(new Explanation(

@@ -38,6 +38,12 @@ public interface Promise {
         return true;
     }
 
+    /** Whether it is judged by the workloads' desired replicas too. Other experiments spare the host that watch. */
+    @API(status = INTERNAL)
+    default boolean needsReplicas() {
+        return false;
+    }
+
     /** When its measured time began, if that is one recovery which CPU starvation can delay. Empty if each outage counts by itself. */
     @API(status = INTERNAL)
     default OptionalLong recoveryBegan(History history) {

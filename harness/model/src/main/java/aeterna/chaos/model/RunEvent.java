@@ -171,6 +171,9 @@ public sealed interface RunEvent extends Entry {
         }
     }
 
+    /** The desired replicas of a Deployment or StatefulSet changed, or were first seen. */
+    record ReplicasSeen(long at, String workload, int desired) implements RunEvent {}
+
     /** What a HELD verdict does not cover, recorded with the findings. */
     record NotTested(long at, String what) implements RunEvent {}
 

@@ -3,6 +3,7 @@ package aeterna.chaos.cluster;
 import aeterna.chaos.cluster.state.Autoscaler;
 import aeterna.chaos.cluster.state.ChangeListener;
 import aeterna.chaos.cluster.state.ClusterEvent;
+import aeterna.chaos.cluster.state.DesiredReplicas;
 import aeterna.chaos.cluster.state.DisruptionBudget;
 import aeterna.chaos.cluster.state.EndpointSliceStatus;
 import aeterna.chaos.cluster.state.EndpointsStatus;
@@ -204,6 +205,14 @@ public interface Cluster extends AutoCloseable {
 
     /** Watches the EndpointSlices of a namespace; none in an existing cluster. A deleted one is reported without endpoints. */
     default Subscription watchEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> listener) {
+        return () -> {};
+    }
+
+    /**
+     * Watches the Deployments and StatefulSets of a namespace; none in an existing cluster. A deleted one is reported with no replicas.
+     * Each kind calls the listener on its own thread.
+     */
+    default Subscription watchReplicas(String namespace, ChangeListener<DesiredReplicas> listener) {
         return () -> {};
     }
 

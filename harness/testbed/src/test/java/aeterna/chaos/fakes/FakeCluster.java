@@ -10,6 +10,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.Autoscaler;
 import aeterna.chaos.cluster.state.ChangeListener;
 import aeterna.chaos.cluster.state.ClusterEvent;
+import aeterna.chaos.cluster.state.DesiredReplicas;
 import aeterna.chaos.cluster.state.DisruptionBudget;
 import aeterna.chaos.cluster.state.EndpointSliceStatus;
 import aeterna.chaos.cluster.state.EndpointsStatus;
@@ -92,6 +93,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     public final List<EndpointSliceStatus> slices = new ArrayList<>();
     public volatile ChangeListener<EndpointSliceStatus> sliceListener;
     public ChangeListener<LeaseStatus> leases;
+    public ChangeListener<DesiredReplicas> replicas;
     public PodListener listener;
     public Function<String, String> exec = command -> "";
 
@@ -293,6 +295,12 @@ public final class FakeCluster implements Cluster, PodProcesses {
         sliceListener = next;
         slices.forEach(next::seen);
         return () -> sliceListener = null;
+    }
+
+    @Override
+    public Subscription watchReplicas(String namespace, ChangeListener<DesiredReplicas> next) {
+        replicas = next;
+        return () -> replicas = null;
     }
 
     @Override

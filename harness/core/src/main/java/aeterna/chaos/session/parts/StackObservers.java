@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.observe.ClusterEvidence;
 import aeterna.chaos.observe.CpuWaitWatch;
 import aeterna.chaos.observe.EventWatch;
@@ -12,6 +13,7 @@ import aeterna.chaos.observe.LeaderWatch;
 import aeterna.chaos.observe.MaskedEvidence;
 import aeterna.chaos.observe.OtherNamespace;
 import aeterna.chaos.observe.PodWatch;
+import aeterna.chaos.observe.ReplicaWatch;
 import aeterna.chaos.observe.RouteWatch;
 import aeterna.chaos.observe.TerminationLogs;
 import aeterna.chaos.observe.VolumeWaitWatch;
@@ -30,7 +32,11 @@ import java.util.List;
 public record StackObservers(List<Observer> observers, List<Evidence> evidence, TerminationLogs logs) {
     /** Each trial needs new observers, because they are stateful. */
     public static StackObservers of(
-            Testbed testbed, ComponentStack stack, List<String> otherNamespaces, Timekeeper time) {
+            Testbed testbed,
+            ComponentStack stack,
+            List<String> otherNamespaces,
+            List<Promise> promises,
+            Timekeeper time) {
         var cluster = testbed.cluster();
         var terminationLogs = new TerminationLogs(cluster, stack.namespace(), time);
         var evidence = new ArrayList<>(ClusterEvidence.of(testbed, stack.namespace()));
@@ -42,6 +48,9 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence, 
                 new LeaderWatch(cluster, stack.namespace(), time),
                 new EventWatch(cluster, stack.namespace(), time),
                 terminationLogs));
+        if (promises.stream().anyMatch(Promise::needsReplicas)) {
+            observers.add(new ReplicaWatch(cluster, stack.namespace(), time));
+        }
         if (testbed.disposable()) {
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
             observers.add(new CpuWaitWatch(testbed, time));

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Pods;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
  * fault must still be in place.
  */
 public record RescheduledWithin(Duration within, List<String> workloads) implements DeadlinePromise, WatchPromise {
+    /** Replicas and pods have separate watches, so a scale-in can be recorded just after the deletion that it causes. */
+    private static final Duration WATCH_SKEW = Duration.ofSeconds(1);
+
     public RescheduledWithin {
         workloads = List.copyOf(workloads);
     }
@@ -49,11 +53,25 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         boolean reachedBy(Pods pods) {
             return ready(pods) >= number;
         }
+
+        /** Whether the workload wants fewer pods than the goal at that moment, and has them. */
+        boolean scaledIn(History history, Pods pods, long moment) {
+            return history.all(RunEvent.ReplicasSeen.class)
+                    .filter(seen -> seen.workload().equals(workload) && seen.at() - WATCH_SKEW.toNanos() <= moment)
+                    .reduce((earlier, later) -> later)
+                    .filter(seen -> seen.desired() > 0 && seen.desired() < number && ready(pods) >= seen.desired())
+                    .isPresent();
+        }
     }
 
     @Override
     public String id() {
         return "rescheduled." + String.join("+", workloads);
+    }
+
+    @Override
+    public boolean needsReplicas() {
+        return true;
     }
 
     /** Until the pods run elsewhere, or the limit has passed. */
@@ -92,7 +110,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
             var whole = rescheduledAt(history, goal, from, until);
             var limit = Math.min(until, from + within.toNanos());
             var missedAt = goal.reachedBy(Pods.at(history, limit)) ? until : limit;
-            if (whole.orElse(Long.MAX_VALUE) > limit && scaledIn(history, goal, from, missedAt)) {
+            if (whole.orElse(Long.MAX_VALUE) > limit && goal.scaledIn(history, Pods.at(history, missedAt), missedAt)) {
                 shrunk.add(workload);
                 continue;
             }
@@ -108,15 +126,13 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         }
         if (!shrunk.isEmpty() && latest.compareTo(within) <= 0) {
             return Finding.of(
-                    this,
-                    Verdict.VOID,
-                    String.join(", ", shrunk) + " lost pods on other nodes without replacements, as in a scale-in");
+                    this, Verdict.VOID, String.join(", ", shrunk) + " scaled in before all pods were replaced");
         }
         // With a time of zero, a gate would take every trial that moves a pod for a slowdown.
         return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
     }
 
-    /** A needed pod that stops being Ready restarts the wait. */
+    /** A needed pod that stops being Ready restarts the wait, unless a scale-in deletes it. */
     private static OptionalLong rescheduledAt(History history, Goal goal, long from, long until) {
         var pods = Pods.at(history, from);
         if (goal.reachedBy(pods)) {
@@ -129,18 +145,11 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                 reached = OptionalLong.of(reached.orElse(seen.at()));
             } else if (goal.counts(seen)
                     && !seen.ready()
-                    && !(seen.gone() && healthyWith(goal.ready(pods), goal.workload(), history))) {
+                    && !(seen.gone() && goal.scaledIn(history, pods, seen.at()))) {
                 reached = OptionalLong.empty();
             }
         }
         return reached;
-    }
-
-    /** Whether the stack became healthy with no more pods than that. This tells a scale-in from a missing successor. */
-    private static boolean healthyWith(long pods, String workload, History history) {
-        return history.first(Entry.Redundant.class)
-                .filter(healthy -> existing(history, workload, healthy.at()).size() <= pods)
-                .isPresent();
     }
 
     /** The workload's pods that had not ended at that moment, Ready or not. */
@@ -149,23 +158,6 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         return Pods.at(history, moment).byUid().values().stream()
                 .filter(pod -> Pods.workload(pod).equals(workload) && !ended.contains(pod.uid()))
                 .toList();
-    }
-
-    /** Whether every remaining pod is Ready elsewhere, and deletions on unaffected nodes explain all missing ones. */
-    private static boolean scaledIn(History history, Goal goal, long from, long until) {
-        var pods = Pods.at(history, from);
-        var deleted = 0;
-        for (var seen : Pods.changes(history, from, until)) {
-            if (seen.gone() && goal.counts(seen) && pods.byUid().containsKey(seen.uid())) {
-                deleted++;
-            }
-            pods.apply(seen);
-        }
-        var remaining = existing(history, goal.workload(), until).size();
-        return remaining > 0
-                && !goal.reachedBy(pods)
-                && remaining == goal.ready(pods)
-                && remaining + deleted >= goal.number();
     }
 
     /** For pods that are still missing, the time is a lower bound. Unschedulable pods have no time. */

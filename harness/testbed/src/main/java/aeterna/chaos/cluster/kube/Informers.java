@@ -1,6 +1,7 @@
 package aeterna.chaos.cluster.kube;
 
 import aeterna.chaos.cluster.state.ChangeListener;
+import aeterna.chaos.cluster.state.DesiredReplicas;
 import aeterna.chaos.cluster.state.EndpointSliceStatus;
 import aeterna.chaos.cluster.state.EndpointsStatus;
 import aeterna.chaos.cluster.state.LeaseStatus;
@@ -123,6 +124,32 @@ final class Informers {
         var metadata = slice.getMetadata();
         return new EndpointSliceStatus(
                 metadata.getName(), metadata.getLabels().getOrDefault("kubernetes.io/service-name", ""), ready);
+    }
+
+    static Subscription replicas(KubernetesClient client, String namespace, ChangeListener<DesiredReplicas> listener) {
+        var deployments = listen(
+                client.apps().deployments().inNamespace(namespace).runnableInformer(0),
+                "Deployments",
+                one -> new DesiredReplicas(
+                        one.getMetadata().getName(), one.getSpec().getReplicas()),
+                name -> new DesiredReplicas(name, 0),
+                listener);
+        try {
+            var sets = listen(
+                    client.apps().statefulSets().inNamespace(namespace).runnableInformer(0),
+                    "StatefulSets",
+                    one -> new DesiredReplicas(
+                            one.getMetadata().getName(), one.getSpec().getReplicas()),
+                    name -> new DesiredReplicas(name, 0),
+                    listener);
+            return () -> {
+                deployments.close();
+                sets.close();
+            };
+        } catch (RuntimeException failed) {
+            deployments.close();
+            throw failed;
+        }
     }
 
     /** Without Helm's release records, which are large and compressed. */

@@ -7,6 +7,7 @@ import aeterna.chaos.cluster.Refusal;
 import aeterna.chaos.cluster.state.Autoscaler;
 import aeterna.chaos.cluster.state.ChangeListener;
 import aeterna.chaos.cluster.state.ClusterEvent;
+import aeterna.chaos.cluster.state.DesiredReplicas;
 import aeterna.chaos.cluster.state.DisruptionBudget;
 import aeterna.chaos.cluster.state.EndpointSliceStatus;
 import aeterna.chaos.cluster.state.EndpointsStatus;
@@ -262,6 +263,11 @@ public final class KubeCluster implements Cluster {
     @Override
     public Subscription watchEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> listener) {
         return Informers.endpointSlices(client, namespace, listener);
+    }
+
+    @Override
+    public Subscription watchReplicas(String namespace, ChangeListener<DesiredReplicas> listener) {
+        return Informers.replicas(client, namespace, listener);
     }
 
     @Override
