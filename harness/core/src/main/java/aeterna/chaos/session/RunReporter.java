@@ -6,6 +6,7 @@ import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.report.BaselineTimes;
 import aeterna.chaos.report.CatalogueNames;
@@ -72,13 +73,14 @@ public final class RunReporter {
             RunRequest request,
             Console console,
             ConsoleResults results,
+            Progress progress,
             Clock clock) {
         var began = clock.nanos();
         var report = describe(Report.read(folder), catalogue, request.trials().gate());
         if (request.trials().dryRun()) {
             ReportFiles.write(report);
         } else {
-            writeResults(report, results);
+            writeResults(report, results, progress);
             if (request.trials().gate().isEmpty()) {
                 printSummary(report, clock.since(began), console);
             }
@@ -96,16 +98,18 @@ public final class RunReporter {
      * @param gateFollows whether {@link RunGate} prints the last line instead, after its own result
      */
     public static void publish(Report report, Console console, ConsoleResults results, boolean gateFollows) {
-        writeResults(report, results);
+        writeResults(report, results, Progress.none());
         if (!gateFollows) {
             printSummary(report, Duration.ZERO, console);
         }
     }
 
     /** Prints the results before it writes the files, because the disk may be full. */
-    private static void writeResults(Report report, ConsoleResults results) {
+    private static void writeResults(Report report, ConsoleResults results, Progress progress) {
         results.finish(report);
-        ReportFiles.write(report);
+        try (var step = progress.beginQuietly("write the report", "")) {
+            ReportFiles.write(report);
+        }
     }
 
     static void printSummary(Report report, Duration reporting, Console console) {
