@@ -26,6 +26,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.Timer;
@@ -277,10 +278,13 @@ class LayersTest {
                     .forEach(name -> lines.put(named(name.group()), place));
         }
         // A subpackage that is not drawn counts as its parent.
-        Function<JavaClass, String> drawn = type -> lines.descendingKeySet().stream()
-                .filter(name -> (packageOf(type) + ".").startsWith(name + "."))
-                .findFirst()
-                .orElse(type.getPackageName());
+        var packages = new HashMap<JavaClass, String>();
+        Function<JavaClass, String> drawn = found -> packages.computeIfAbsent(
+                found,
+                type -> lines.descendingKeySet().stream()
+                        .filter(name -> (packageOf(type) + ".").startsWith(name + "."))
+                        .findFirst()
+                        .orElse(type.getPackageName()));
         assertThat(harness.stream().map(drawn).collect(Collectors.toSet())).isEqualTo(lines.keySet());
         assertThat(harness.stream()
                         .flatMap(found -> found.getDirectDependenciesFromSelf().stream())

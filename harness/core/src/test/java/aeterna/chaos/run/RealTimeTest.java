@@ -10,6 +10,7 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.SteadyCheck;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs go by the machine's clocks as they go by a test's: waits end, and an abort reaches a run that waits. */
 @Timeout(60)
 class RealTimeTest {
+    private static final Duration BRIEFLY = Duration.ofSeconds(1);
+
     @TempDir
     Path folder;
 
@@ -69,6 +72,10 @@ class RealTimeTest {
                         () -> (key, deadline) -> CompletableFuture.completedFuture(Connector.Answer.ok()),
                         Reader.none()))
                 .abortUnless(abortUnless)
+                .judgedBy(JudgeSettings.DEFAULT
+                        .withWindow(BRIEFLY)
+                        .withBaseline(BRIEFLY)
+                        .withQuiet(BRIEFLY))
                 .inject(fault.holdFor(Duration.ofMillis(300)))
                 .promise(Promises.redundantAgainWithin(Duration.ofSeconds(30)))
                 .linger(Duration.ofMillis(100)));
