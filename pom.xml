@@ -53,6 +53,8 @@
         <chaos.provider>auto</chaos.provider>
         <chaos.images>auto</chaos.images>
         <chaos.skipUnitTests>false</chaos.skipUnitTests>
+        <!-- The tag of the unit tests with large generated inputs. They run with -Pthorough, or when -Dtest names them. -->
+        <tests.onRequest>large</tests.onRequest>
         <!-- The path of Aeterna's HA requirements. Without it, the tests that audit them are skipped. -->
         <chaos.page/>
         <!-- The commit that the version command prints. ./chaos package sets it. -->
@@ -431,6 +433,7 @@
                     <includes>
                         <include>**/*Test.java</include>
                     </includes>
+                    <excludedGroups>${tests.onRequest}</excludedGroups>
                     <trimStackTrace>false</trimStackTrace>
                     <systemPropertyVariables>
                         <chaos.home>${checkout}</chaos.home>
@@ -452,11 +455,22 @@
 
     <profiles>
         <profile>
-            <!-- Error Prone and the formatter use javac's internals, and fail on a JDK that is newer than they are. -->
-            <id>linters</id>
+            <id>named-tests</id>
             <activation>
-                <jdk>[17,26)</jdk>
+                <property>
+                    <name>test</name>
+                </property>
             </activation>
+            <properties>
+                <tests.onRequest/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- What CI adds: the large tests, the formatter's check and Error Prone. Those two use javac's internals, and need JDK 17 to 25. -->
+            <id>thorough</id>
+            <properties>
+                <tests.onRequest/>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -518,9 +532,8 @@
             <!-- The scenarios: mvn verify -Pchaos [-Dit.test=Class[#method]]. src/test/pom.xml runs them. -->
             <id>chaos</id>
             <properties>
-                <!-- The harness's own tests and linters say nothing about the stack, and would delay the first scenario by minutes. -->
+                <!-- The harness's own tests say nothing about the stack, and would delay the first scenario by minutes. -->
                 <chaos.skipUnitTests>true</chaos.skipUnitTests>
-                <spotless.check.skip>true</spotless.check.skip>
                 <maven.source.skip>true</maven.source.skip>
             </properties>
             <build>
@@ -532,7 +545,6 @@
                             <!-- Applies only to the tests. -->
                             <skip>${chaos.skipUnitTests}</skip>
                             <compilerArgs combine.self="override"/>
-                            <annotationProcessorPaths combine.self="override"/>
                         </configuration>
                     </plugin>
                 </plugins>

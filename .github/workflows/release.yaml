@@ -27,7 +27,7 @@ jobs:
         run: |
           read -r _ version _ < <(./chaos version)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "::error::The tag must be v$version." && exit 1; }
-      - run: ./chaos test
+      - run: ./chaos test -Pthorough
       - run: src/test/go.sh large
       - run: src/test/package.sh
       - run: ./chaos package

@@ -31,6 +31,6 @@ jobs:
         with:
           go-version-file: images/api/go.mod
           cache-dependency-path: images/**/go.sum
-      - run: ./chaos test
+      - run: ./chaos test -Pthorough
       - run: src/test/go.sh large
       - run: src/test/package.sh

@@ -9,7 +9,7 @@ topology=$PWD/src/test/three-workers.yaml
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-mvn -B -q install --projects harness/junit --also-make -Dmaven.test.skip=true -Dspotless.check.skip -P'!linters'
+mvn -B -q install --projects harness/junit --also-make -Dmaven.test.skip=true
 cp -R examples/spring-boot "$work/notes"
 cd "$work/notes"
 mvn -B -q package

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class MemoryGuardTest {
                 .isEqualTo(exitCode == 2);
     }
 
+    @Tag("large")
     @Test
     void aReportNeedsLessMemoryThanItsHistories() throws Exception {
         assertThat(run(0, Main.class, "bench", "report", "--runs", "20")).contains("20 histories");

@@ -11,6 +11,7 @@ import aeterna.chaos.report.output.ReportFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ class PageInBrowserTest {
         assertThat(clicks(browser.clickThrough(run.page()))).isGreaterThan(40);
     }
 
+    @Tag("large")
     @Test
     void aWholeNightFitsThePageAndOpensToWhatWasNotExpected() throws Exception {
         var histories = CatalogueRun.histories();

@@ -8,6 +8,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The work of every rule grows linearly with the input. The measure is allocated memory, which does not depend on the machine's load:
  * every look at a YAML value allocates.
  */
+@Tag("large")
 class LinearGrowthTest {
     private static final int FEW = 20;
     private static final int FACTOR = 10;

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class SafeAdviceTest {
     private final Audit audit = new Audit(AuditRules.all());
 
     /** Applies every patch of every rule to every test manifest, one at a time. */
+    @Tag("large")
     @ParameterizedTest
     @ValueSource(strings = {"two-zones", "three-zones"})
     void aPatchRemovesItsFindingAndAddsNoneThatIsAsSevere(String topologyName) throws IOException {

@@ -6,11 +6,13 @@ import aeterna.chaos.time.SimulatedTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class LedgerBenchTest {
+    @Tag("large")
     @ParameterizedTest
     @EnumSource
     void everyStoreIsCheckedWithinTheBudget(LedgerBench.StoreSpeed speed, @TempDir Path directory) throws IOException {

@@ -7,11 +7,13 @@ import aeterna.chaos.gate.Baseline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The gate's error rates with the noise of a steady host. {@code ./chaos bench gate} uses a slow one. */
+@Tag("large")
 class GateSimulationTest {
     private static GateSimulation simulation(GateSimulation.NoiseModel noise) {
         return new GateSimulation(

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ class MutantsTest {
     }
 
     /** The benchmark runs every naming scheme. This one fails a checker that parses names, or judges each pod by itself. */
+    @Tag("large")
     @ParameterizedTest
     @MethodSource("mutants")
     void getsTheRightVerdictAndCause(Mutant mutant, @TempDir Path directory) {

@@ -9,6 +9,7 @@ import aeterna.chaos.simulation.truth.World;
 import aeterna.chaos.simulation.truth.WorldGenerator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ class GeneratedWorldsTest {
     /** {@code .ci/full} judges more. */
     private static final int WORLDS = 60;
 
+    @Tag("large")
     @Test
     void verdictsMatchTheGroundTruthAndWorseNeverPasses() {
         var score = WorldScore.of(1, WORLDS, progress -> {});

@@ -128,7 +128,6 @@ final class BenchCrashCommand extends Benchmark {
                         "-Dchaos.crash.fault=" + trial.fault(),
                         "-Dchaos.crash.seed=" + (seed + trial.number()),
                         // Maven resolves the modules only after their compile phases.
-                        "-Dspotless.check.skip",
                         "test-compile",
                         "failsafe:integration-test@testbed"));
         };

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class GeneratedAppsTest {
         return AppExperiment.run(app, new SimulatedRuns(folder));
     }
 
+    @Tag("large")
     @ParameterizedTest
     @EnumSource(AppDefect.class)
     void theFirstApplicationWithEachDefectGetsItsVerdict(AppDefect defect) {

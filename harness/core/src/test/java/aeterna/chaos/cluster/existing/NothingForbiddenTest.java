@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * No combination of context, labels, permissions and API calls changes anything that the cluster's owner has not allowed. The test derives
  * what is allowed from the server's state, independently of the guard.
  */
+@Tag("large")
 class NothingForbiddenTest {
     private static final int SET_UPS = 1000;
     private static final List<String> NAMESPACES = List.of("shop", "billing", "kube-system", "aeterna-chaos");
