@@ -24,8 +24,7 @@
         <module>harness/cli</module>
         <module>harness/bench</module>
         <module>src/package</module>
-        <module>src/package/relocations/0.1.0-SNAPSHOT</module>
-        <module>src/package/relocations/1.0.0</module>
+        <module>src/package/relocations</module>
         <module>src/test</module>
     </modules>
 

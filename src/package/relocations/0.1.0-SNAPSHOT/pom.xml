@@ -1,6 +1,10 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
     <modelVersion>4.0.0</modelVersion>
-    <groupId>aeterna</groupId>
+    <parent>
+        <groupId>aeterna</groupId>
+        <artifactId>aeterna-chaos-relocations-parent</artifactId>
+        <version>1</version>
+    </parent>
     <artifactId>aeterna-chaos-relocations</artifactId>
     <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
@@ -15,8 +19,4 @@
         <module>cli.xml</module>
         <module>bench.xml</module>
     </modules>
-
-    <properties>
-        <current.version>1.1.0</current.version>
-    </properties>
 </project>

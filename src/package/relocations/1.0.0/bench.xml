@@ -1,4 +1,5 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0">
+    <!-- do_not_remove: published-with-gradle-metadata -->
     <modelVersion>4.0.0</modelVersion>
     <parent>
         <groupId>aeterna</groupId>
