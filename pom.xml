@@ -465,7 +465,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What CI adds: the large tests, the formatter's check and Error Prone. Those two use javac's internals, and need JDK 17 to 25. -->
+            <!-- What CI adds: the large tests and the Java linters. The linters use javac's internals, and need JDK 17 to 25. -->
             <id>thorough</id>
             <properties>
                 <tests.onRequest/>
