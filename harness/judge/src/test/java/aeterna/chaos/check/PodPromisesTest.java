@@ -186,6 +186,35 @@ class PodPromisesTest {
         assertThatIs(whole(60), verdict, because);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "30, 95, BROKEN, api had 2 of 3 pods Ready",
+        "31, 95, VOID, scaled in and out again",
+        "69, 72, HELD, after 10 s",
+        "91, 95, HELD, after 10 s"
+    })
+    void podsThatAreWantedAgainAfterAScaleInMustReturn(int wanted, int ready, Verdict verdict, String because) {
+        desired(0, 3)
+                .hit()
+                .api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .desired(21, 2)
+                .api(21, "d", "node-4", false, true)
+                .desired(wanted, 3)
+                .api(ready, "e", "node-4", true, false)
+                .healed(90);
+        assertThatIs(whole(60), verdict, because);
+    }
+
+    @Test
+    void aWorkloadThatHadNoPodToMoveAwaitsNone() {
+        hit().desired(1, 2)
+                .api(1, "a", "node-1", false, true)
+                .api(20, "b", "node-2", false, false)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.HELD, "none of these pods ran on an affected node");
+    }
+
     @Test
     void aScaleInExplainsOnlyThePodsThatItRemoves() {
         hit().api(11, "a", "node-1", false, true)

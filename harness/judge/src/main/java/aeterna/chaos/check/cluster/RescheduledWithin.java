@@ -11,6 +11,7 @@ import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -56,11 +57,23 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
 
         /** Whether the workload wants fewer pods than the goal at that moment, and has them. */
         boolean scaledIn(History history, Pods pods, long moment) {
-            return history.all(RunEvent.ReplicasSeen.class)
-                    .filter(seen -> seen.workload().equals(workload) && seen.at() - WATCH_SKEW.toNanos() <= moment)
-                    .reduce((earlier, later) -> later)
+            return replicas(history, moment, WATCH_SKEW)
                     .filter(seen -> seen.desired() > 0 && seen.desired() < number && ready(pods) >= seen.desired())
                     .isPresent();
+        }
+
+        /** For how long the workload has wanted pods back that a scale-in removed, if they are still missing at that moment. */
+        Optional<Duration> awaitsScaleOut(History history, long moment) {
+            var pods = Pods.at(history, moment);
+            return replicas(history, moment, Duration.ZERO)
+                    .filter(seen -> ready(pods) < Math.min(number, seen.desired()))
+                    .map(seen -> Duration.ofNanos(moment - seen.at()));
+        }
+
+        private Optional<RunEvent.ReplicasSeen> replicas(History history, long moment, Duration skew) {
+            return history.all(RunEvent.ReplicasSeen.class)
+                    .filter(seen -> seen.workload().equals(workload) && seen.at() - skew.toNanos() <= moment)
+                    .reduce((earlier, later) -> later);
         }
     }
 
@@ -99,7 +112,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         var from = act.get().at();
         var until = history.healedAt().orElse(history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE));
         var before = Pods.at(history, from);
-        var shrunk = new ArrayList<String>();
+        var unproven = new ArrayList<String>();
         var latest = Duration.ZERO;
         var last = "none of these pods ran on an affected node";
         for (var workload : workloads) {
@@ -107,15 +120,26 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                 return Finding.of(this, Verdict.VOID, "no pod of " + workload + " was Ready before the fault");
             }
             var goal = Goal.of(history, act.get(), workload);
+            if (goal.reachedBy(before)) {
+                continue;
+            }
             var whole = rescheduledAt(history, goal, from, until);
             var limit = Math.min(until, from + within.toNanos());
             var missedAt = goal.reachedBy(Pods.at(history, limit)) ? until : limit;
             if (whole.orElse(Long.MAX_VALUE) > limit && goal.scaledIn(history, Pods.at(history, missedAt), missedAt)) {
-                shrunk.add(workload);
+                unproven.add(workload + " scaled in before all pods were replaced");
                 continue;
             }
             if (whole.isEmpty()) {
                 return never(history, goal, Duration.ofNanos(until - from));
+            }
+            var awaited = goal.awaitsScaleOut(history, until);
+            if (awaited.isPresent()) {
+                if (awaited.get().compareTo(within) >= 0) {
+                    return never(history, goal, Duration.ofNanos(until - from));
+                }
+                unproven.add(workload + " scaled in and out again, and still lacked pods when the fault ended");
+                continue;
             }
             var took = Duration.ofNanos(whole.getAsLong() - from);
             if (took.compareTo(latest) > 0) {
@@ -124,9 +148,8 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                         + ", promised " + Words.of(within);
             }
         }
-        if (!shrunk.isEmpty() && latest.compareTo(within) <= 0) {
-            return Finding.of(
-                    this, Verdict.VOID, String.join(", ", shrunk) + " scaled in before all pods were replaced");
+        if (!unproven.isEmpty() && latest.compareTo(within) <= 0) {
+            return Finding.of(this, Verdict.VOID, String.join("; ", unproven));
         }
         // With a time of zero, a gate would take every trial that moves a pod for a slowdown.
         return latest.isZero() ? Finding.of(this, Verdict.HELD, last) : happened(latest, last);
@@ -135,9 +158,6 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     /** A needed pod that stops being Ready restarts the wait, unless a scale-in deletes it. */
     private static OptionalLong rescheduledAt(History history, Goal goal, long from, long until) {
         var pods = Pods.at(history, from);
-        if (goal.reachedBy(pods)) {
-            return OptionalLong.of(from);
-        }
         var reached = OptionalLong.empty();
         for (var seen : Pods.changes(history, from, until)) {
             pods.apply(seen);
