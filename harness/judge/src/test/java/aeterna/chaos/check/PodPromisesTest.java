@@ -207,6 +207,18 @@ class PodPromisesTest {
     }
 
     @Test
+    void aScaleInThatIsRecordedJustAfterTheFaultEndsAwaitsNoPod() {
+        desired(0, 3)
+                .hit()
+                .api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .api(90, "d", "node-4", false, true)
+                .healed(90)
+                .desired(91, 2);
+        assertThatIs(whole(60), Verdict.HELD, "after 10 s");
+    }
+
+    @Test
     void aWorkloadThatHadNoPodToMoveAwaitsNone() {
         hit().desired(1, 2)
                 .api(1, "a", "node-1", false, true)

@@ -66,7 +66,7 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         Optional<Duration> awaitsScaleOut(History history, long moment) {
             var pods = Pods.at(history, moment);
             return replicas(history, moment, Duration.ZERO)
-                    .filter(seen -> ready(pods) < Math.min(number, seen.desired()))
+                    .filter(seen -> ready(pods) < Math.min(number, seen.desired()) && !scaledIn(history, pods, moment))
                     .map(seen -> Duration.ofNanos(moment - seen.at()));
         }
 
