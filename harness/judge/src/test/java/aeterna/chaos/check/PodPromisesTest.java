@@ -189,6 +189,7 @@ class PodPromisesTest {
     @ParameterizedTest
     @CsvSource({
         "30, 95, BROKEN, api had 2 of 3 pods Ready",
+        "24, 89, BROKEN, api had 2 of 3 pods Ready on other nodes at the limit of a scale-out",
         "31, 95, VOID, scaled in and out again",
         "69, 72, HELD, after 10 s",
         "91, 95, HELD, after 10 s"
@@ -204,6 +205,18 @@ class PodPromisesTest {
                 .api(ready, "e", "node-4", true, false)
                 .healed(90);
         assertThatIs(whole(60), verdict, because);
+    }
+
+    @Test
+    void aSecondScaleInDoesNotExcuseAScaleOutThatIsOverdue() {
+        hit().api(11, "a", "node-1", false, true)
+                .api(20, "d", "node-4", true, false)
+                .desired(21, 2)
+                .api(21, "d", "node-4", false, true)
+                .desired(24, 3)
+                .desired(89, 2)
+                .healed(90);
+        assertThatIs(whole(60), Verdict.BROKEN, "at the limit of a scale-out, after 74 s");
     }
 
     @Test

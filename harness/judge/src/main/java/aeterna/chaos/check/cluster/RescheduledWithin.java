@@ -131,13 +131,14 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                 continue;
             }
             if (whole.isEmpty()) {
-                return never(history, goal, Duration.ofNanos(until - from));
+                return never(history, goal, Duration.ofNanos(until - from), "when the fault ended");
             }
-            var awaited = goal.awaitsScaleOut(history, until);
-            if (awaited.isPresent()) {
-                if (awaited.get().compareTo(within) >= 0) {
-                    return never(history, goal, Duration.ofNanos(until - from));
-                }
+            var overdue = overdueScaleOut(history, goal, whole.getAsLong(), until);
+            if (overdue.isPresent()) {
+                return never(
+                        history, goal, Duration.ofNanos(overdue.getAsLong() - from), "at the limit of a scale-out");
+            }
+            if (goal.awaitsScaleOut(history, until).isPresent()) {
                 unproven.add(workload + " scaled in and out again, and still lacked pods when the fault ended");
                 continue;
             }
@@ -172,6 +173,18 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
         return reached;
     }
 
+    /** The first moment at which a scale-out had waited for the whole limit, whatever happened later. */
+    private OptionalLong overdueScaleOut(History history, Goal goal, long from, long until) {
+        return history.all(RunEvent.ReplicasSeen.class)
+                .filter(seen -> seen.workload().equals(goal.workload()) && seen.at() > from)
+                .mapToLong(seen -> seen.at() + within.toNanos())
+                .filter(moment -> moment <= until
+                        && goal.awaitsScaleOut(history, moment)
+                                .filter(waited -> waited.compareTo(within) >= 0)
+                                .isPresent())
+                .findFirst();
+    }
+
     /** The workload's pods that had not ended at that moment, Ready or not. */
     private static List<Entry.PodSeen> existing(History history, String workload, long moment) {
         var ended = Pods.endedBy(history, moment);
@@ -181,12 +194,12 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     }
 
     /** For pods that are still missing, the time is a lower bound. Unschedulable pods have no time. */
-    private Finding never(History history, Goal goal, Duration observed) {
+    private Finding never(History history, Goal goal, Duration observed, String when) {
         var pods = Pods.at(history, history.injectedAt().orElse(0) + observed.toNanos());
         var unscheduled = pods.names(
                 pod -> Pods.workload(pod).equals(goal.workload()) && pod.node().isEmpty());
         var because = goal.workload() + " had " + goal.ready(pods) + " of " + goal.number()
-                + " pods Ready on other nodes when the fault ended, after " + Words.of(observed)
+                + " pods Ready on other nodes " + when + ", after " + Words.of(observed)
                 + (unscheduled.isEmpty() ? "" : "; not scheduled: " + String.join(", ", unscheduled));
         return unscheduled.isEmpty() ? neverHappened(observed, because) : neverHappenedUntimed(observed, because);
     }
