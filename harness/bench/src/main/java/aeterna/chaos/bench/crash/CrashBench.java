@@ -26,19 +26,8 @@ public record CrashBench(Setup setup, Programs programs, Timekeeper time, PrintS
     /** The output that marks the start of the injection. */
     public static final String INJECTING = "phase: " + Phase.INJECT.label();
 
-    /** The target time for the rollback. */
-    private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    /** Longer than the target, so that a miss is measured. */
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-
     /** Covers Maven, finding the testbed and its stack, and starting the watcher. */
     private static final Duration START = Duration.ofMinutes(3);
-
-    /** Operations that were in flight at the kill take effect within this time. */
-    private static final Duration LATE = Duration.ofSeconds(3);
-
-    private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /**
      * The benchmark's inputs.
@@ -91,7 +80,7 @@ public record CrashBench(Setup setup, Programs programs, Timekeeper time, PrintS
         }
         out.printf(
                 "%d of %d left no residue after %s; the slowest took %.1f s%n",
-                trials - missed, trials, Words.of(LIMIT), slowest / 1e3);
+                trials - missed, trials, Words.of(Cleanup.LIMIT), slowest / 1e3);
         out.println("raw results: " + raw.file());
         return missed == 0;
     }
@@ -99,7 +88,7 @@ public record CrashBench(Setup setup, Programs programs, Timekeeper time, PrintS
     /** Each trial needs a healthy stack without residue. */
     private void requireClean() {
         var ready = time.eventually(
-                TIMEOUT,
+                Cleanup.TIMEOUT,
                 () -> setup.steady().look().steady()
                         && setup.journal().open(setup.testbed()).isEmpty()
                         && setup.residue().look().isEmpty());
@@ -138,32 +127,13 @@ public record CrashBench(Setup setup, Programs programs, Timekeeper time, PrintS
                         .filter(line -> line.contains("phase: "))
                         .reduce((one, next) -> next)
                         .orElse(""));
-        var clean = clean(killed, row);
-        time.pause(LATE);
-        var late = left();
-        row.put("late", late);
-        row.put("ok", clean && late.isEmpty());
+        var cleanup = Cleanup.observe(this::left, time, killed);
+        row.put("seen", cleanup.seen());
+        row.put("clean_ms", cleanup.took().toMillis());
+        row.put("left", cleanup.left());
+        row.put("late", cleanup.late());
+        row.put("ok", cleanup.metTarget());
         return row;
-    }
-
-    /** Waits until there is no residue, and records the last residue seen. */
-    private boolean clean(long killed, Map<String, Object> row) throws InterruptedException {
-        row.put("seen", List.of());
-        var left = time.until(
-                TIMEOUT,
-                INTERVAL,
-                () -> {
-                    var now = left();
-                    if (!now.isEmpty()) {
-                        row.put("seen", now);
-                    }
-                    return now;
-                },
-                List::isEmpty);
-        var took = time.since(killed);
-        row.put("clean_ms", took.toMillis());
-        row.put("left", left);
-        return left.isEmpty() && took.compareTo(LIMIT) <= 0;
     }
 
     private List<String> left() {
