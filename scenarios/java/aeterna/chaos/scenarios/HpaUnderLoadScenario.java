@@ -35,8 +35,8 @@ class HpaUnderLoadScenario {
     /** The surge starts at 125 reads per second, which a slow host with two CPUs can carry during a failover. */
     private static final Duration CLOSE = ofMillis(10);
 
-    /** The surge gets two rounds of metrics to reach the threshold. Fewer pods would need more requests for the same CPU use. */
-    private static final Duration BETWEEN_FAULTS = ofSeconds(90);
+    /** The surge gets time to cause the scale-out, and to ease on a small host. Fewer pods would need more requests for the same CPU use. */
+    private static final Duration BETWEEN_FAULTS = ofSeconds(120);
 
     @Test
     void moreReplicasComeAndTheirLossIsSurvived(AeternaStack stack, Targets targets, Runner runner) {

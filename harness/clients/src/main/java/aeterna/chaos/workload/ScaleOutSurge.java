@@ -6,6 +6,8 @@ import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,7 +15,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Adds clients until a workload's autoscaler has to add a replica. {@link SurgeSizing} decides on their rates.
+ * Adds clients until a workload's autoscaler has to add a replica. {@link SurgeSizing} decides on their rates, and whether they
+ * leave once that replica is Ready.
  *
  * @param first the clients that start at once
  * @param further creates the client with that number, from 2, and that request interval
@@ -51,6 +54,7 @@ record ScaleOutSurge(String workload, Workload first, BiFunction<Integer, Durati
         private final Timekeeper time;
         private final Recorder recorder;
         private final NavigableMap<Long, Double> rates = new TreeMap<>();
+        private final List<Surge> added = new ArrayList<>();
         private volatile boolean stopped;
 
         /** The rate whose limit is on record. */
@@ -101,6 +105,10 @@ record ScaleOutSurge(String workload, Workload first, BiFunction<Integer, Durati
 
         private void adjust(History history) {
             var sizing = new SurgeSizing(history, workload, rates);
+            if (!added.isEmpty() && sizing.shouldEase(time.nanos())) {
+                added.forEach(clients -> clients.leave(time, recorder));
+                added.clear();
+            }
             var rate = rate();
             var needed = sizing.needed().orElse(0.0);
             if (needed < SMALLEST_STEP * rate) {
@@ -109,7 +117,10 @@ record ScaleOutSurge(String workload, Workload first, BiFunction<Integer, Durati
             var affordable = sizing.affordable();
             var next = Math.min(needed, Math.min(affordable, HIGHEST_RATE));
             if (next >= SMALLEST_STEP * rate) {
-                add(further.apply(members.size() + 1, Duration.ofNanos((long) (NANOS_PER_SECOND / (next - rate)))));
+                var clients = new Surge(
+                        further.apply(members.size() + 1, Duration.ofNanos((long) (NANOS_PER_SECOND / (next - rate)))));
+                add(clients);
+                added.add(clients);
             } else if (limited < rate) {
                 limited = rate;
                 recorder.record(new RunEvent.SurgeLimited(

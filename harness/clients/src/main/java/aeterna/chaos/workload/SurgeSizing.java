@@ -2,7 +2,9 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.model.AutoscalerReading.CpuUse;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.RunEvent;
+import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -19,14 +21,18 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
     /** The utilization to aim for, as such a multiple. A request gets cheaper at a higher rate, so a step tends to fall short. */
     private static final double AIM = 1.25;
 
-    /** The CPUs that stay free for the failover. */
-    private static final double RESERVE = 0.7;
+    /** The CPUs that stay free while the load rises, so that the new replica can start. */
+    private static final double RESERVE = 0.6;
+
+    /** The CPUs that a node failure needs if it includes the failover of a database. */
+    private static final double FAILOVER_RESERVE = 1.2;
+
+    /** How long no request must have failed before a client may leave. */
+    private static final Duration SERVED_FOR = Duration.ofSeconds(10);
 
     /** The rate that the latest reading asks for; empty if the load is enough, or if its cost is not known yet. */
     Optional<Double> needed() {
-        var seen = history.all(RunEvent.AutoscalerSeen.class)
-                .filter(one -> one.workload().equals(workload) && one.reading().isPresent())
-                .toList();
+        var seen = readings();
         if (seen.isEmpty() || scaledUp(seen)) {
             return Optional.empty();
         }
@@ -44,6 +50,26 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
                         }));
     }
 
+    private List<RunEvent.AutoscalerSeen> readings() {
+        return history.all(RunEvent.AutoscalerSeen.class)
+                .filter(one -> one.workload().equals(workload) && one.reading().isPresent())
+                .toList();
+    }
+
+    /**
+     * Whether the load has had its effect, and leaves the host too little CPU for a failover. Never while requests fail, because a client
+     * that leaves would take its outage along.
+     */
+    boolean shouldEase(long now) {
+        var seen = readings();
+        return scaledUp(seen)
+                && cpu(seen.get(seen.size() - 1))
+                        .filter(use -> use.ready() > initialReplicas(seen))
+                        .isPresent()
+                && rateLeaving(FAILOVER_RESERVE) < rates.lastEntry().getValue()
+                && history.all(Op.class).allMatch(op -> op.ok() || op.ended() < now - SERVED_FOR.toNanos());
+    }
+
     /** The metrics lack the requests that a pod served before it failed, which would make a request seem cheap. */
     private static boolean lostPod(List<RunEvent.AutoscalerSeen> seen, long at, CpuUse now) {
         return seen.stream()
@@ -54,8 +80,11 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
 
     /** Further replicas lower the utilization, and must not draw more load. */
     private static boolean scaledUp(List<RunEvent.AutoscalerSeen> seen) {
-        var initial = seen.get(0).reading().orElseThrow().current();
-        return seen.stream().anyMatch(one -> one.reading().orElseThrow().desired() > initial);
+        return seen.stream().anyMatch(one -> one.reading().orElseThrow().desired() > initialReplicas(seen));
+    }
+
+    private static int initialReplicas(List<RunEvent.AutoscalerSeen> seen) {
+        return seen.get(0).reading().orElseThrow().current();
     }
 
     /** The first reading may include the previous experiment's load, which would make a request seem free. */
@@ -77,11 +106,16 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
                 / use.requestedMillis();
     }
 
+    /** The highest rate to which the load may rise. */
+    double affordable() {
+        return rateLeaving(RESERVE);
+    }
+
     /**
      * The rate that leaves the reserve even if the surge causes all CPU use of the nodes and the harness. Other programs do not count: a
      * load that is too low proves nothing, while a promise that is kept on a busy host stands. Unlimited if the host is not measured.
      */
-    double affordable() {
+    private double rateLeaving(double reserve) {
         var rate = rates.lastEntry();
         var samples = history.all(RunEvent.CpuWaited.class)
                 .filter(sample -> sample.host().flatMap(RunEvent.HostLoad::own).isPresent())
@@ -96,6 +130,6 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
                 .mapToDouble(sample -> sample.host().orElseThrow().own().orElseThrow())
                 .average()
                 .orElse(cpus);
-        return rate.getValue() * (cpus - RESERVE) / used;
+        return rate.getValue() * (cpus - reserve) / used;
     }
 }

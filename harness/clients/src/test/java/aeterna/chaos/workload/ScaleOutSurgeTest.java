@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.AutoscalerReading;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -108,7 +109,7 @@ class ScaleOutSurgeTest {
         start();
         pass(120, 0.05);
 
-        assertThat(hostUse()).isBetween(1.15, 1.31);
+        assertThat(hostUse()).isBetween(1.25, 1.41);
         assertThat(history().last(RunEvent.SurgeLimited.class).orElseThrow())
                 .matches(limit -> limit.byHost() && limit.needed() > 1000 && limit.rate() <= 500);
     }
@@ -147,6 +148,59 @@ class ScaleOutSurgeTest {
         pass(60, 0.4);
 
         assertThat(rate(time.nanos())).isEqualTo(100);
+    }
+
+    private List<String> left() {
+        return history()
+                .all(Entry.ClientEnded.class)
+                .map(Entry.ClientEnded::client)
+                .toList();
+    }
+
+    private static AutoscalerReading scaledOut(int ready) {
+        var cpu = new AutoscalerReading.CpuUse(70, 0.1, 4, ready, 3, 270, 400, Duration.ofSeconds(20));
+        return new AutoscalerReading("hpa", 4, 4, Duration.ZERO, Optional.empty(), Optional.of(cpu));
+    }
+
+    @Test
+    void onASmallHostTheAddedClientsLeaveOnceTheNewReplicaIsReadyAndNothingFails() {
+        cpus = 2;
+        start();
+        pass(60, 0.3);
+        autoscaler = percent -> scaledOut(3);
+        pass(20, 0.3);
+        assertThat(left()).isEmpty();
+
+        autoscaler = percent -> scaledOut(4);
+        var now = time.nanos();
+        entries.add(new Op(
+                "client 2",
+                Op.Kind.READ,
+                Op.Connection.REUSED,
+                now,
+                now,
+                now,
+                Op.Outcome.FAIL,
+                "",
+                "refused",
+                "",
+                0,
+                null));
+        pass(9, 0.3);
+        assertThat(left()).isEmpty();
+
+        pass(20, 0.3);
+        assertThat(left()).containsOnlyOnce("client 2").doesNotContain("client 1");
+    }
+
+    @Test
+    void aLargeHostKeepsTheLoadAfterTheScaleOut() {
+        start();
+        pass(60, 0.3);
+        autoscaler = percent -> scaledOut(4);
+        pass(60, 0.3);
+
+        assertThat(left()).isEmpty();
     }
 
     @Test

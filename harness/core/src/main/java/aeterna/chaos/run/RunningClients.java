@@ -15,6 +15,7 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.RunLedger;
 import aeterna.chaos.workload.RunLedger.DataOutcome;
+import aeterna.chaos.workload.Surge;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;

@@ -1,17 +1,22 @@
-package aeterna.chaos.run;
+package aeterna.chaos.workload;
+
+import aeterna.chaos.workload.Workload.Running;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apiguardian.api.API;
 
-/** The clients that stop when the fault is removed. Thread-safe. */
-final class Surge implements Workload {
+/** Clients that stop before the others. Thread-safe. */
+@API(status = INTERNAL)
+public final class Surge implements Workload {
     /** The extra time after the last judged request's deadline. Later requests show when the service recovered. */
     private static final Duration AFTERWARDS = Duration.ofSeconds(2);
 
@@ -20,7 +25,7 @@ final class Surge implements Workload {
     private volatile Running running;
     private volatile boolean left;
 
-    Surge(Workload workload) {
+    public Surge(Workload workload) {
         this.workload = workload;
     }
 
@@ -40,7 +45,7 @@ final class Surge implements Workload {
     }
 
     /** Schedules the clients to stop, and records their end. Requests that start from now on are not judged. */
-    void leave(Timekeeper time, Recorder recorder) {
+    public void leave(Timekeeper time, Recorder recorder) {
         left = true;
         if (running != null) {
             var deadline = clients.stream()
