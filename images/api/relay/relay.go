@@ -85,6 +85,8 @@ func (r *Relay) pass(ctx context.Context, client *net.TCPConn) {
 	}()
 	if _, err := io.Copy(client, server); err != nil {
 		reset(client)
+		// An orderly close would leave a connection to a lost pod in conntrack for minutes, where a new one with its port would hang.
+		reset(server)
 	} else {
 		_ = client.CloseWrite()
 		_ = client.SetReadDeadline(time.Now().Add(afterClientEnds))
