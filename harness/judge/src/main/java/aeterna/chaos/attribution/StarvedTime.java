@@ -21,10 +21,22 @@ public final class StarvedTime {
     /** Earlier formats have no measured waiting. They were judged by utilisation, and their reports keep explaining that verdict. */
     private static final int FIRST_MEASURED_FORMAT = 3;
 
+    /** A shorter wait within one sample is no stall, however quiet the host usually is. */
+    private static final Duration SHORTEST_STALL = Duration.ofMillis(250);
+
     private final IntervalIndex<Interval> intervals;
+
+    /** The median wait in a sample. */
+    private final Duration usual;
 
     private StarvedTime(Collection<Interval> intervals) {
         this.intervals = new IntervalIndex<>(intervals, Interval::began, Interval::ended);
+        usual = intervals.stream()
+                .map(Interval::missing)
+                .sorted()
+                .skip(intervals.size() / 2)
+                .findFirst()
+                .orElse(Duration.ZERO);
     }
 
     /** An interval and the CPU wait in it, which is capped at its length. */
@@ -112,5 +124,19 @@ public final class StarvedTime {
                     return Duration.ofNanos((long) (share * interval.missing().toNanos()));
                 })
                 .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    /**
+     * As {@link #between}, for a gap in service that a stall of the host may have caused. Prorating would hide a stall that is shorter than
+     * its sample, so the excess of a sample with more than twice the usual wait counts in full.
+     */
+    public Duration inGap(long from, long to) {
+        var stalls = intervals
+                .touching(from, to)
+                .map(Interval::missing)
+                .filter(wait -> wait.compareTo(SHORTEST_STALL) >= 0 && wait.compareTo(usual.multipliedBy(2)) > 0)
+                .map(wait -> wait.minus(usual))
+                .reduce(Duration.ZERO, Duration::plus);
+        return ObjectUtils.max(between(from, to), ObjectUtils.min(stalls, Duration.ofNanos(to - from)));
     }
 }

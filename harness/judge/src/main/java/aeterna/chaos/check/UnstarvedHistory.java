@@ -130,7 +130,7 @@ public final class UnstarvedHistory {
         var waited = 0L;
         var rest = 0L;
         for (var gap : gaps) {
-            var starved = starved(gap.from(), gap.to());
+            var starved = starvedTime.inGap(gap.from(), gap.to()).toNanos();
             var unexplained = gap.to() - gap.from() - starved;
             if (unexplained > Math.max(window, starved / 2)) {
                 return false;

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StarvedTimeTest {
     private static final long SECOND = 1_000_000_000L;
@@ -116,5 +118,21 @@ class StarvedTimeTest {
                 .isZero();
         assertThat(starved(POD, route, waited(11, Map.of("batch", WAIT), Map.of())))
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 400, 200", "300, 400, 80", "50, 200, 40"})
+    void aStallCountsInFullForAShortGapOnlyIfItStandsOut(int usual, int stall, int counted) {
+        var entries = new ArrayList<>(List.of(
+                Histories.began(),
+                pod(0, "web-a", "ReplicaSet/web-111", "node-1"),
+                new Entry.Injecting(10 * SECOND, new Injected(POD, List.of()))));
+        for (var second = 11; second < 20; second++) {
+            entries.add(waited(second, Map.of("web-a", Duration.ofMillis(second == 15 ? stall : usual)), Map.of()));
+        }
+        var from = 15 * SECOND + SECOND / 2;
+
+        assertThat(StarvedTime.of(new History(entries)).inGap(from, from + SECOND / 5))
+                .isEqualTo(Duration.ofMillis(counted));
     }
 }
