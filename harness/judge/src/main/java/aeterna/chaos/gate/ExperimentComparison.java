@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One experiment of a run, compared with its expectation and then with the baseline or the reference. Each list has one line per item. */
 final class ExperimentComparison {
@@ -103,7 +104,8 @@ final class ExperimentComparison {
                 .filter(ExperimentComparison::shortOfCpu)
                 .count();
         // An unchanged release has an occasional excused miss too.
-        var lasting = 2 * ofRelease > series.counted().size()
+        var lasting = 2 * trials(series.counted().stream().filter(ExperimentComparison::starved))
+                        > trials(series.counted().stream())
                 || series.counted().stream().anyMatch(ExperimentComparison::shortBeforeFault);
         if (lasting
                 && worse.isEmpty()
@@ -113,6 +115,12 @@ final class ExperimentComparison {
             unproven.add(line("only the release was short of CPU, in " + ofRelease + " of "
                     + series.counted().size() + " attempts"));
         }
+    }
+
+    private static long trials(Stream<History> attempts) {
+        return attempts.map(history -> history.began().setting().trial().number())
+                .distinct()
+                .count();
     }
 
     private static boolean shortOfCpu(History history) {

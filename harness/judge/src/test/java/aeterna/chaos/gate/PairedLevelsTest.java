@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.model.results.SideBySide;
 import java.util.Map;
@@ -74,6 +75,23 @@ class PairedLevelsTest {
 
         reference.with(shortage);
         assertThat(gate().exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, true"})
+    void excusedMissesAreAShortageOnlyInMostTrials(int excused, boolean shortage) {
+        for (var number = 1; number <= 3; number++) {
+            var attempt = new Trial(number, Trial.OPEN_ENDED, 1);
+            if (number <= excused) {
+                release.as(attempt).starved().as(attempt.again()).recovered(1_000);
+                attempt = attempt.again().again();
+            }
+            release.as(attempt).recovered(1_000);
+            reference.recovered(1_000);
+        }
+
+        assertThat(gate().unproven().toString().contains("only the release was short of CPU"))
+                .isEqualTo(shortage);
     }
 
     @Test
