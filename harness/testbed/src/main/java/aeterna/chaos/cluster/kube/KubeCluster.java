@@ -473,6 +473,8 @@ public final class KubeCluster implements Cluster {
         // The pods' data is deleted too, so their grace periods would only delay the end.
         try {
             client.pods().inNamespace(namespace).withGracePeriod(1).delete();
+            // A claim that is still there costs the namespace controller a second pass, 5 s after its first.
+            client.persistentVolumeClaims().inNamespace(namespace).delete();
         } catch (KubernetesClientException slow) {
             // With many pods, this request can time out. The namespace's deletion removes them anyway.
         }
