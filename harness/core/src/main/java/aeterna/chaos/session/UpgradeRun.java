@@ -280,9 +280,15 @@ public final class UpgradeRun {
 
     private VersionStep prepared(ComponentStack next) {
         var step = plan.orElseThrow().step(tested.stack(), next);
-        for (var command : step.prepare()) {
-            notTested.add("the command `" + command.strip().lines().findFirst().orElse("")
-                    + "` in the upgrade, because it fails when it is repeated");
+        try {
+            for (var command : step.prepare()) {
+                notTested.add(
+                        "the command `" + command.strip().lines().findFirst().orElse("")
+                                + "` in the upgrade, because it fails when it is repeated");
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new Problem("interrupted before the upgrade", "Run the command again.", stopped);
         }
         return step;
     }

@@ -91,12 +91,13 @@ public final class VersionChange implements VersionStep {
 
     /** A command that fails when it is repeated sets the stack up, and a pipeline would not run it for each release. */
     @Override
-    public List<String> prepare() {
+    public List<String> prepare() throws InterruptedException {
         new Inventory(settings.testbed(), release.namespace(), settings.clock())
                 .markUpgraded(release.ids().toList());
         new TestbedAdapter(settings.testbed())
                 .adaptTo(Stream.concat(reference.manifests().objects().stream(), release.manifests().objects().stream())
                         .toList());
+        var installed = reference.ids().filter(id -> id.exists(cluster())).toList();
         for (var step : reference.manifests().steps()) {
             if (step instanceof SetupCommand command) {
                 try {
@@ -104,6 +105,8 @@ public final class VersionChange implements VersionStep {
                 } catch (Problem notRepeatable) {
                     setUpOnce.add(command.place().text());
                 }
+            } else if (step instanceof RenderedSource source) {
+                recreateDeleted(source, installed);
             }
         }
         reference
@@ -112,6 +115,16 @@ public final class VersionChange implements VersionStep {
                         .latest()
                         .ifPresent(revision -> revisions.put(DeployedVersion.releaseId(chart), revision.number())));
         return List.copyOf(setUpOnce);
+    }
+
+    /** A command may delete an object for a later entry to create, such as a StatefulSet whose immutable fields change. */
+    private void recreateDeleted(RenderedSource source, List<ObjectId> installed) throws InterruptedException {
+        var ids = source.objects().stream().map(source::id);
+        if (ids.filter(installed::contains).anyMatch(id -> !id.exists(cluster()))) {
+            var deployed =
+                    source.isChart() ? chart(source, chart -> upgrade(chart, reference)) : apply(source, reference);
+            await(source.place(), new SourceReadiness(cluster(), deployed)::resources);
+        }
     }
 
     @Override
@@ -150,6 +163,7 @@ public final class VersionChange implements VersionStep {
         // Last, as a careful pipeline does: the old objects serve until the new ones can.
         prune(from, to);
         await(steps.get(0).place(), this::stoppingPod);
+        new UsedClaims(cluster(), to.namespace()).requireNoneDeleted();
     }
 
     private RenderedSource apply(RenderedSource source, DeployedVersion version) throws InterruptedException {
@@ -217,11 +231,15 @@ public final class VersionChange implements VersionStep {
 
     private void upgrade(RenderedSource chart) {
         if (revisions.containsKey(DeployedVersion.releaseId(chart))) {
-            HelmUpgrade.of(helm(chart), release.helmChart(chart), chart.objects(), chart.place())
-                    .perform(settings.clock());
+            upgrade(chart, release);
         } else {
             helm(chart).install(release.helmChart(chart));
         }
+    }
+
+    private void upgrade(RenderedSource chart, DeployedVersion to) {
+        HelmUpgrade.of(helm(chart), to.helmChart(chart), chart.objects(), chart.place())
+                .perform(settings.clock());
     }
 
     private void rollBack(RenderedSource chart) {

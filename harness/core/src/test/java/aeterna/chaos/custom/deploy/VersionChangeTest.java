@@ -100,7 +100,7 @@ class VersionChangeTest {
         return CustomManifests.of(StackFile.read(file), new SystemPrograms(System.getenv("PATH")));
     }
 
-    private VersionChange change(List<String> before, List<String> after) throws IOException {
+    private VersionChange change(List<String> before, List<String> after) throws Exception {
         var reference = version("reference", before.toArray(String[]::new));
         reference.objects().forEach(object -> world.apply(CustomManifests.text(object, "aeterna", Map.of())));
         images.clear();
@@ -115,7 +115,7 @@ class VersionChangeTest {
         return change;
     }
 
-    private VersionChange newImage() throws IOException {
+    private VersionChange newImage() throws Exception {
         return change(List.of(WEB.formatted(1)), List.of(WEB.formatted(2)));
     }
 
@@ -136,7 +136,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void aSoundReleaseIsDeployedAndRolledBack() throws IOException {
+    void aSoundReleaseIsDeployedAndRolledBack() throws Exception {
         var result = roundTrip(newImage());
 
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
@@ -145,7 +145,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void aForwardOnlyReleaseStaysAndLosesNoClaim() throws IOException {
+    void aForwardOnlyReleaseStaysAndLosesNoClaim() throws Exception {
         var change = change(
                 List.of(WEB.formatted(1), MAP.formatted("old", "a"), CLAIM),
                 List.of(WEB.formatted(2), MAP.formatted("new", "a")));
@@ -160,7 +160,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void podsAreRestartedForAChangedConfigMap() throws IOException {
+    void podsAreRestartedForAChangedConfigMap() throws Exception {
         var change = change(
                 List.of(WEB.formatted(1), MAP.formatted("settings", "a")),
                 List.of(WEB.formatted(1), MAP.formatted("settings", "b")));
@@ -170,9 +170,29 @@ class VersionChangeTest {
         assertThat(world.storedObjects.all.values().toString()).contains("aeterna.chaos/restarted-by");
     }
 
+    @Test
+    void aClaimThatIsDeletedWhileItsPodRunsIsBroken() throws Exception {
+        var change = change(List.of(WEB.formatted(1), CLAIM), List.of(WEB.formatted(2)));
+        world.apply("""
+                {apiVersion: v1, kind: Pod, metadata: {name: app-1, namespace: aeterna},
+                 spec: {volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]}}
+                """);
+        var claim = new ObjectId("v1", "PersistentVolumeClaim", "aeterna", "data");
+        onImage.put(
+                "web:2@0",
+                () -> world.storedObjects
+                        .all
+                        .get(claim)
+                        .withObject("metadata")
+                        .put("deletionTimestamp", "2027-01-01T00:00:00Z"));
+
+        assertThat(roundTrip(change).because())
+                .startsWith("the upgrade failed: the claim data was deleted, although app-1 uses it");
+    }
+
     @ParameterizedTest
     @CsvSource({"web:2@0, the upgrade failed: field is immutable", "web:1@1, the rollback failed: field is immutable"})
-    void aRefusalIsBrokenWithItsMessage(String step, String because) throws IOException {
+    void aRefusalIsBrokenWithItsMessage(String step, String because) throws Exception {
         var change = newImage();
         onImage.put(step, () -> {
             throw new Problem("Invalid value: {\"PASSWORD\":\"hunter2\"}: field is immutable", "Fix the manifest.");
@@ -185,7 +205,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void aRolloutWithoutProgressIsBroken() throws IOException {
+    void aRolloutWithoutProgressIsBroken() throws Exception {
         var change = newImage();
         onImage.put("web:2@0", () -> ready = 0);
 
@@ -194,7 +214,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void aReleaseThatBecomesUnhealthyWhileItServesIsBroken() throws IOException {
+    void aReleaseThatBecomesUnhealthyWhileItServesIsBroken() throws Exception {
         var change = newImage();
         onImage.put(
                 "web:2@0",
@@ -206,7 +226,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void aReleaseThatFailsForCertainIsNotRolledBack() throws IOException {
+    void aReleaseThatFailsForCertainIsNotRolledBack() throws Exception {
         var change = newImage();
         onImage.put("web:2@0", () -> rig.service.fail(Duration.ofHours(1)));
 
@@ -217,7 +237,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void anAcceptedOutageDoesNotSpareTheRollback() throws IOException {
+    void anAcceptedOutageDoesNotSpareTheRollback() throws Exception {
         var change = newImage();
         rig.expected = new Expectation(
                 Expectation.Word.BROKEN, "it has one pod", List.of("recoveryTime"), Map.of(), List.of(), Map.of());
@@ -229,7 +249,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void eachStepHasItsOwnDisruption() throws IOException {
+    void eachStepHasItsOwnDisruption() throws Exception {
         var change = newImage();
         onImage.put("web:1@1", () -> rig.service.fail(ofSeconds(3)));
 
@@ -243,7 +263,7 @@ class VersionChangeTest {
     }
 
     @Test
-    void aReleaseThatIsSlowUntilItsRollbackIsBroken() throws IOException {
+    void aReleaseThatIsSlowUntilItsRollbackIsBroken() throws Exception {
         var change = newImage();
         onImage.put("web:2@0", () -> rig.service.latency(ofMillis(500)));
         onImage.put("web:1@1", () -> rig.service.latency(ofMillis(3)));
@@ -253,7 +273,7 @@ class VersionChangeTest {
 
     @ParameterizedTest
     @CsvSource({"echo ran >> ../log, 3", "false, 0"})
-    void aCommandRunsInBothStepsUnlessItCannotBeRepeated(String text, int runs) throws IOException {
+    void aCommandRunsInBothStepsUnlessItCannotBeRepeated(String text, int runs) throws Exception {
         command = text;
         var log = Files.createFile(directory.resolve("log"));
 

@@ -12,7 +12,7 @@ public interface VersionStep {
      *
      * @return the commands that neither direction will run, because they fail when they are repeated
      */
-    List<String> prepare();
+    List<String> prepare() throws InterruptedException;
 
     /**
      * Deploys the later version, and returns when it is ready.
