@@ -51,9 +51,9 @@ public final class CauseRules implements Explainer {
                 .toList();
         var lost = broken.stream().filter(Finding::lostData).findFirst();
         if (lost.isPresent()) {
-            // A restart loses data for good, but these keys were back after the rollback.
-            var hidden = lost.get().reason() == Reason.OLD_DATA_LOST && history.isUpgrade();
-            return explanation(facts, new LostData(facts).cause(lost.get()), hidden, new Story(facts, facts.end));
+            var data = new LostData(facts);
+            return explanation(
+                    facts, data.cause(lost.get()), data.wasHiddenByUpgrade(lost.get()), new Story(facts, facts.end));
         }
         var stuck = history.first(RunEvent.FaultStuck.class);
         if (stuck.isPresent()) {
@@ -100,8 +100,9 @@ public final class CauseRules implements Explainer {
         new Stores(facts)
                 .report(failure.span(), failure.client().name())
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
-        var unfinished = failure.open() || failure.to() > facts.end - Facts.BLUR;
-        story.add(failure.servedAgain(), unfinished ? "requests were still failing" : "requests succeeded again");
+        story.add(
+                failure.servedAgain(),
+                failure.lastsToTheEnd(facts) ? "requests were still failing" : "requests succeeded again");
         var lasting =
                 failure.from() < facts.rollback && failure.to() > Math.min(facts.rollback, facts.end) - Facts.BLUR;
         var cause = new VersionCauses(facts).ofPods(failure, causes.path()).or(causes::cause);
@@ -134,7 +135,7 @@ public final class CauseRules implements Explainer {
                     }
                     var concerned = !refusals
                             && !facts.undoneBy(Undo.Uncordon.class)
-                            && (workload.rolledOut() || facts.hit().contains(workload));
+                            && (workload.rolledOut() || facts.hit().contains(workload) || facts.isChanged(workload));
                     return concerned ? new MissingPods(facts, workload, window).cause().stream() : Stream.empty();
                 })
                 .findFirst();

@@ -39,6 +39,10 @@ record ChangedSetting(
         return path.isEmpty() ? title() : field() + " of " + title();
     }
 
+    boolean isOf(PodSet workload) {
+        return workload.name().equals(KubeObjects.name(object));
+    }
+
     boolean isImage() {
         return !path.isEmpty() && path.get(path.size() - 1).equals("image");
     }

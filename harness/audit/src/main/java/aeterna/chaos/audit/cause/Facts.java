@@ -96,6 +96,10 @@ final class Facts {
         return history.isUpgrade() || undoneBy(Undo.RestoreObjects.class);
     }
 
+    boolean isChanged(PodSet workload) {
+        return changes.stream().anyMatch(change -> change.isOf(workload));
+    }
+
     /** Whether the change also did something that {@link #changes} do not show. */
     boolean changesMore() {
         return versions.filter(VersionPair::runsTasks).isPresent();

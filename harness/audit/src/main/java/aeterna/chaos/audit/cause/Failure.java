@@ -79,6 +79,11 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
                 .orElse(to());
     }
 
+    /** Whether requests still failed when the observation ended. */
+    boolean lastsToTheEnd(Facts facts) {
+        return open || to() > facts.end - Facts.BLUR;
+    }
+
     Spans span() {
         return Spans.of(from(), to());
     }

@@ -3,6 +3,7 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Reason;
 import java.util.Optional;
@@ -37,6 +38,29 @@ record LostData(Facts facts) {
                                 && hop.behind().stream().anyMatch(restarted::contains)))
                 .toList();
         return stores.size() == 1 ? new DataLocation(facts, stores.get(0)).cause() : Optional.empty();
+    }
+
+    /** A restart loses data for good, but keys that only the release lacked are back after the rollback. */
+    boolean wasHiddenByUpgrade(Finding finding) {
+        return facts.history.isUpgrade()
+                && (finding.reason() == Reason.OLD_DATA_LOST
+                        || facts.history.all(LedgerEvent.OldKeysRead.class).anyMatch(this::missedKeysThatAreBack));
+    }
+
+    private boolean missedKeysThatAreBack(LedgerEvent.OldKeysRead early) {
+        var atEnd = facts.history
+                .all(Entry.ReadBack.class)
+                .filter(read -> read.client().equals(early.client()) && read.authoritative())
+                .toList();
+        return early.rollback() > 0
+                && early.loss().filter(loss -> loss.oldest() < facts.fault).isPresent()
+                && !atEnd.isEmpty()
+                && facts.history
+                        .all(Op.class)
+                        .filter(op ->
+                                op.client().equals(early.client()) && op.acknowledged() && op.ended() < facts.fault)
+                        .allMatch(op ->
+                                atEnd.stream().allMatch(read -> read.copies().getOrDefault(op.key(), 0) > 0));
     }
 
     /** If the same pod leads again, it lost the writes from its own disk. */

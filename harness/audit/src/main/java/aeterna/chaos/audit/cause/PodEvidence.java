@@ -28,7 +28,8 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
     /** The most telling new lines. The pods of a workload usually repeat each other. */
     List<String> logLines() {
         var lostData = facts.history.all(Finding.class).anyMatch(Finding::lostData);
-        var order = Comparator.comparing(Logged::line, Diagnostic.LogLine.MOST_TELLING_FIRST);
+        var order = Comparator.comparing((Logged one) -> !precededExit(one))
+                .thenComparing(Logged::line, Diagnostic.LogLine.MOST_TELLING_FIRST);
         return workloads.stream()
                 .flatMap(workload -> {
                     var shapes = new HashSet<String>();
@@ -52,6 +53,17 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                         + (one.line().count() > 1 ? ", " + one.line().count() + " times" : "") + ": "
                         + one.line().text())
                 .toList();
+    }
+
+    /** The last error of a container that exited says why it did, however often its peers complain. */
+    private boolean precededExit(Logged one) {
+        var at = one.line().last();
+        return Diagnostic.LogLine.alarms(one.line().text())
+                && one.pod().exits().stream().anyMatch(exit -> Math.abs(exit - at) < Facts.BLUR)
+                && facts.log(one.pod())
+                        .noneMatch(other -> Diagnostic.LogLine.alarms(other.text())
+                                && other.last() > at
+                                && other.last() < at + Facts.BLUR);
     }
 
     /** A harmless line of a start. The last one before a long silence shows what the pod waited for. */

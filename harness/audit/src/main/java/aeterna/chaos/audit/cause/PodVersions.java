@@ -43,6 +43,16 @@ record PodVersions(Facts facts, PodSet workload) {
                 .toList();
     }
 
+    /** A starting pod may log errors while it waits for a dependency, but it gets no requests. */
+    boolean failedOnlyWhileStarting(PodLife pod, Spans period) {
+        var ready = pod.ready().start();
+        return ready < period.end()
+                && pod.exits().isEmpty()
+                && facts.log(pod)
+                        .filter(line -> Diagnostic.LogLine.alarms(line.text()) && line.first() < pod.stopped())
+                        .allMatch(line -> line.last() < ready);
+    }
+
     /** Which versions' pods were {@link #failing}; empty if none was. */
     Optional<String> evidence(Spans period) {
         var parts = Stream.of(

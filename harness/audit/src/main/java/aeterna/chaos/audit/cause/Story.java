@@ -4,6 +4,7 @@ import aeterna.chaos.audit.cause.Spans.Span;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ final class Story {
         loss(
                 losses,
                 workload,
-                pod -> facts.lostItsNode(pod) ? facts.fault : Spans.NEVER,
+                pod -> facts.lostItsNode(pod) ? nodeLostAt(pod) : Spans.NEVER,
                 "lost its node",
                 "lost their node");
         loss(losses, workload, pod -> facts.isFrozen(pod) ? facts.fault : Spans.NEVER, "hung", "hung");
@@ -105,6 +106,17 @@ final class Story {
                         && workload.pods().stream().anyMatch(pod -> pod.name().equals(role.pod())))
                 .findFirst()
                 .ifPresent(role -> add(role.at(), role.pod() + " became " + role.role()));
+    }
+
+    /** In a sequence of faults, that is the last injection before the pod's node was missed. */
+    private long nodeLostAt(PodLife pod) {
+        var missed = pod.in(PodStep.UNREACHABLE).since(facts.fault).start();
+        return facts.history
+                .all(RunEvent.ActedAgain.class)
+                .mapToLong(RunEvent.ActedAgain::at)
+                .filter(at -> at < missed && missed < Spans.NEVER)
+                .max()
+                .orElse(facts.fault);
     }
 
     /** When a pod first entered a state that it then stayed in for a while. */

@@ -42,7 +42,7 @@ record VersionCauses(Facts facts) {
         var workload = versions.workload();
         var fresh = Spans.union(versions.fresh().stream().map(PodLife::alive));
         if (failure.from() < facts.rollback
-                || !failure.open()
+                || !failure.lastsToTheEnd(facts)
                 || failure.to() < fresh.end() + 2 * Facts.BLUR
                 || versions.failing(versions.restored(), failure.span()).isEmpty()) {
             return Optional.empty();
@@ -68,13 +68,14 @@ record VersionCauses(Facts facts) {
                 || versions.failing(workload.before(), span).isEmpty()) {
             return Optional.empty();
         }
-        if (versions.failing(versions.fresh(), span).isEmpty()) {
+        var failed = versions.failing(versions.fresh(), span);
+        if (failed.stream().allMatch(pod -> versions.failedOnlyWhileStarting(pod, span))) {
             return Optional.of(
                     FoundCause.of(
                                     "old-version-fails",
                                     workload,
                                     "The running pods of " + workload.title()
-                                            + " began to fail when the new version was deployed, and its new pods did not.")
+                                            + " began to fail when the new version was deployed, and its new pods worked.")
                             .advising(
                                     "The previous version must keep working during the rollout."
                                             + " Stop using a column, a format or a Service in one release, and remove it in the next."));
@@ -91,7 +92,7 @@ record VersionCauses(Facts facts) {
                 .and(Spans.union(versions.restored().stream().map(PodLife::alive)));
         return Optional.of(mixedVersions(versions.workload()))
                 .filter(any -> failure.from() >= facts.rollback
-                        && !failure.open()
+                        && !failure.lastsToTheEnd(facts)
                         && failure.isMostlyIn(mixed)
                         && !versions.failing(versions.fresh(), failure.span()).isEmpty()
                         && !versions.failing(versions.restored(), failure.span())
@@ -211,8 +212,7 @@ record VersionCauses(Facts facts) {
     /** The changes of the involved workloads come first. */
     Optional<Explanation.VersionEvidence> evidence(List<PodSet> involved, Spans period) {
         var lines = facts.changes.stream()
-                .sorted(Comparator.comparing(change -> involved.stream()
-                        .noneMatch(workload -> workload.name().equals(KubeObjects.name(change.object())))))
+                .sorted(Comparator.comparing(change -> involved.stream().noneMatch(change::isOf)))
                 .map(change -> new Explanation.ChangeLine(
                         change.text(),
                         Optional.of(change.place().place())

@@ -7,8 +7,11 @@ import static aeterna.chaos.audit.cause.Scene.podSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Diagnostic;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Undo;
+import java.time.Duration;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,6 +125,15 @@ class MissingPodsTest {
                         "0/7 nodes are available: 4 node(s) didn't match pod anti-affinity rules.");
         cause(scene.broken("redundancyTime"), "unschedulable-anti-affinity", "web")
                 .advises();
+    }
+
+    @Test
+    void theSecondFaultOfASequenceHasItsOwnTime() {
+        scene.workload("web", 1).hitsNodes("node-1").heldUntil(55, new Undo.PowerOn(new TreeSet<>()));
+        scene.add(new RunEvent.ActedAgain(Scene.at(20))).pod("web-1").is(30, PodStep.UNREACHABLE);
+
+        assertThat(scene.failing(20, 50, Scene.REFUSED).outage().events())
+                .contains(new Explanation.Milestone(Duration.ofSeconds(20), "the only pod of web lost its node"));
     }
 
     @Test

@@ -4,12 +4,16 @@ import static aeterna.chaos.audit.cause.Scene.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.manifest.VersionPair;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VersionCausesTest {
@@ -63,6 +67,59 @@ class VersionCausesTest {
         var found = scene.rolledBack(30).failing(35, 41, "HTTP 401").outage();
 
         assertThat(found.cause().map(Explanation.Cause::id).orElse("none")).isEqualTo(both ? "mixed-versions" : "none");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, old-version-fails", "16, mixed-versions"})
+    void errorsOfANewPodCountOnlyOnceItIsReady(int until, String cause) {
+        VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE).logs(2, until, VersionRivals.ERROR);
+        scene.pod("web-1").logs(2, 16, VersionRivals.ERROR);
+
+        var found = scene.rolledBack(27).failing(2, 16, "HTTP 500").outage();
+
+        assertThat(found.cause().orElseThrow().id()).isEqualTo(cause);
+    }
+
+    @Test
+    void anUpgradeWhosePodsAreNeverCreatedHasTheirRefusalAsItsCause() {
+        scene.workload("web", 2).upgrading(VersionRivals.NEW_IMAGE);
+        scene.add(new Diagnostic.EventSeen(
+                Scene.at(1),
+                "FailedCreate",
+                "ReplicaSet/web-b",
+                "exceeded quota: team, requested: pods=1, used: pods=2",
+                9));
+
+        assertThat(scene.stuck("the upgrade failed: no progress for 40 s")
+                        .cause()
+                        .orElseThrow()
+                        .id())
+                .isEqualTo("quota-exceeded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, changed-setting", "-1, none"})
+    void oldKeysThatOnlyTheReleaseLackedAreDueToItsOnlySetting(int lostFrom, String cause) {
+        scene.workload("web", 1).upgrading(container("env: [{name: DIRECTORY, value: other}]"));
+        var loss = new LedgerEvent.OldLoss(Scene.at(-4), false, "");
+        scene.add(new LedgerEvent.OldKeysRead(
+                Scene.at(29), "visitor read new", false, 9, 0, List.of("key-1"), 9, 1, Optional.of(loss)));
+
+        var found = scene.rolledBack(30).lost(lostFrom, 30);
+
+        assertThat(found.cause().map(Explanation.Cause::id).orElse("none")).isEqualTo(cause);
+    }
+
+    @Test
+    void theLastErrorBeforeAnExitComesBeforeRepeatedWarnings() {
+        var fresh = VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE);
+        scene.pod("web-1")
+                .logs(2, 16, "warn peer lost")
+                .logs(2, 16, "warn no quorum")
+                .logs(2, 16, "warn retrying");
+        fresh.logs(8, 8, "cannot read this format").restarts(8.5, 1, "Error");
+
+        assertThat(scene.failing(2, 16, "HTTP 500").outage().logLines().get(0)).endsWith("cannot read this format");
     }
 
     @Test
