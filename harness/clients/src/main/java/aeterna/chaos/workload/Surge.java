@@ -1,13 +1,12 @@
 package aeterna.chaos.workload;
 
-import aeterna.chaos.workload.Workload.Running;
-
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.Workload.Running;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Queue;
