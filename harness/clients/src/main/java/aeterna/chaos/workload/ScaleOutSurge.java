@@ -15,8 +15,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Adds clients until a workload's autoscaler has to add a replica. {@link SurgeSizing} decides on their rates, and whether they
- * leave once that replica is Ready.
+ * Adds clients until a workload's autoscaler has to add a replica. {@link SurgeSizing} decides on their rates, and on when they
+ * leave to make room for a failover.
  *
  * @param first the clients that start at once
  * @param further creates the client with that number, from 2, and that request interval
@@ -56,6 +56,7 @@ record ScaleOutSurge(String workload, Workload first, BiFunction<Integer, Durati
         private final NavigableMap<Long, Double> rates = new TreeMap<>();
         private final List<Surge> added = new ArrayList<>();
         private volatile boolean stopped;
+        private boolean eased;
 
         /** The rate whose limit is on record. */
         private double limited;
@@ -89,7 +90,7 @@ record ScaleOutSurge(String workload, Workload first, BiFunction<Integer, Durati
         @Override
         public void follow(Supplier<History> soFar) {
             time.at(time.nanos() + INTERVAL.toNanos(), () -> {
-                if (stopped) {
+                if (stopped || eased) {
                     return;
                 }
                 try {
@@ -105,11 +106,12 @@ record ScaleOutSurge(String workload, Workload first, BiFunction<Integer, Durati
 
         private void adjust(History history) {
             var sizing = new SurgeSizing(history, workload, rates);
-            if (!added.isEmpty() && sizing.shouldEase(time.nanos())) {
-                added.forEach(clients -> clients.leave(time, recorder));
-                added.clear();
-            }
             var rate = rate();
+            if (!added.isEmpty() && sizing.shouldEase(time.nanos(), limited >= rate)) {
+                added.forEach(clients -> clients.leave(time, recorder));
+                eased = true;
+                return;
+            }
             var needed = sizing.needed().orElse(0.0);
             if (needed < SMALLEST_STEP * rate) {
                 return;

@@ -57,17 +57,31 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
     }
 
     /**
-     * Whether the load has had its effect, and leaves the host too little CPU for a failover. Never while requests fail, because a client
-     * that leaves would take its outage along.
+     * Whether the load has had its effect or cannot have it, and leaves the host too little CPU for a failover. Never while requests fail,
+     * because a client that leaves would take its outage along.
+     *
+     * @param limited whether the rate cannot rise any further
      */
-    boolean shouldEase(long now) {
+    boolean shouldEase(long now, boolean limited) {
         var seen = readings();
-        return scaledUp(seen)
-                && cpu(seen.get(seen.size() - 1))
-                        .filter(use -> use.ready() > initialReplicas(seen))
-                        .isPresent()
+        return (scaledUp(seen) ? addedReplicaIsReady(seen) : limited && fallsShort(seen))
                 && rateLeaving(FAILOVER_RESERVE) < rates.lastEntry().getValue()
                 && history.all(Op.class).allMatch(op -> op.ok() || op.ended() < now - SERVED_FOR.toNanos());
+    }
+
+    private static boolean addedReplicaIsReady(List<RunEvent.AutoscalerSeen> seen) {
+        return cpu(seen.get(seen.size() - 1))
+                .filter(use -> use.ready() > initialReplicas(seen))
+                .isPresent();
+    }
+
+    /** Whether the latest reading, measured entirely at the current rate, is too low to reach the threshold by chance. */
+    private boolean fallsShort(List<RunEvent.AutoscalerSeen> seen) {
+        var last = seen.get(seen.size() - 1);
+        return cpu(last)
+                .filter(use -> last.at() - use.age().toNanos() >= rates.lastKey() && !lostPod(seen, last.at(), use))
+                .filter(use -> ENOUGH * utilization(use) < use.threshold())
+                .isPresent();
     }
 
     /** The metrics lack the requests that a pod served before it failed, which would make a request seem cheap. */

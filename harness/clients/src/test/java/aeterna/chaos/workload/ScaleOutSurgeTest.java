@@ -194,6 +194,15 @@ class ScaleOutSurgeTest {
     }
 
     @Test
+    void theyAlsoLeaveIfTheThresholdIsOutOfReach() {
+        cpus = 2;
+        start();
+        pass(120, 0.05);
+
+        assertThat(left()).containsOnlyOnce("client 2").doesNotContain("client 1");
+    }
+
+    @Test
     void aLargeHostKeepsTheLoadAfterTheScaleOut() {
         start();
         pass(60, 0.3);
