@@ -35,8 +35,8 @@ class HpaUnderLoadScenario {
     /** The surge starts at 125 reads per second, which a slow host with two CPUs can carry during a failover. */
     private static final Duration CLOSE = ofMillis(10);
 
-    /** The surge gets time to cause the scale-out, and to ease on a small host. Fewer pods would need more requests for the same CPU use. */
-    private static final Duration BETWEEN_FAULTS = ofSeconds(120);
+    /** The surge gets time to cause the scale-out, and to ease on a small host. Fewer pods would need a higher rate. */
+    private static final Duration BETWEEN_FAULTS = ofMinutes(2);
 
     @Test
     void moreReplicasComeAndTheirLossIsSurvived(AeternaStack stack, Targets targets, Runner runner) {
