@@ -31,6 +31,9 @@ public final class RunProgress implements Progress, ResultListener {
     /** The first trial of a gate is printed once it is known whether others follow. Empty outside such a trial. */
     private Optional<List<Series>> firstTrial = Optional.empty();
 
+    /** The attempts of that trial that have no line yet. */
+    private final List<History> unprinted = new ArrayList<>();
+
     private long began;
     private int number;
     private String round = "";
@@ -85,13 +88,12 @@ public final class RunProgress implements Progress, ResultListener {
 
     /** Prints a first trial: as the experiment's result if it is {@code decided}, and otherwise in one line. */
     public void endOfRoundTrial(boolean decided) {
-        for (var series : firstTrial.orElse(List.of())) {
-            if (decided) {
-                results.result(series);
-            } else {
-                series.histories().forEach(attempt -> results.trial(attempt, round));
-            }
+        if (decided) {
+            firstTrial.orElse(List.of()).forEach(results::result);
+        } else {
+            unprinted.forEach(attempt -> results.trial(attempt, round));
         }
+        unprinted.clear();
         firstTrial = Optional.empty();
     }
 
@@ -147,6 +149,8 @@ public final class RunProgress implements Progress, ResultListener {
         } else if (attempt.all(Finding.class).anyMatch(Finding::starved)) {
             // Further attempts take minutes.
             results.trial(attempt, "attempt " + trial.attempt());
+        } else if (firstTrial.isPresent()) {
+            unprinted.add(attempt);
         }
     }
 
