@@ -31,6 +31,7 @@ class UpgradeTrialsTest implements UpgradeTrials.UpgradeRunner {
     private final Deque<String> nextUpgrades = new ArrayDeque<>();
     private final Deque<String> nextControls = new ArrayDeque<>();
     private String kind = "Deployment";
+    private long waitedMillis;
 
     @Override
     public Duration elapsed() {
@@ -45,7 +46,8 @@ class UpgradeTrialsTest implements UpgradeTrials.UpgradeRunner {
     @Override
     public List<History> upgrade(Repetition trial) {
         order.append('U');
-        return attempt(upgrades, trial, nextUpgrades, (length, down) -> upgrades.upgraded(length, down, kind));
+        return attempt(
+                upgrades, trial, nextUpgrades, (length, down) -> upgrades.upgraded(length, down, waitedMillis, kind));
     }
 
     @Override
@@ -78,6 +80,16 @@ class UpgradeTrialsTest implements UpgradeTrials.UpgradeRunner {
                 .compare(upgrades.histories(), GateScope.ALL);
         assertThat(trials.failed()).isEqualTo(result.exitCode() == 1);
         return result;
+    }
+
+    @Test
+    void aDowntimeThatTheHostMayHaveCausedIsMeasuredAgain() {
+        nextUpgrades.addAll(List.of("12/12", "0/0"));
+        nextControls.add("0/0");
+        waitedMillis = 8_000;
+
+        assertThat(run(99).exitCode()).isZero();
+        assertThat(order).hasToString("UCU");
     }
 
     /** The promise is 30 s, so the margin is 3 s. */

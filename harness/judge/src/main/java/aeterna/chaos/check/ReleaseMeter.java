@@ -1,8 +1,10 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.Promise;
@@ -12,8 +14,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** Computes the figures by which the gate compares a release with its reference. */
 public final class ReleaseMeter {
@@ -61,6 +65,7 @@ public final class ReleaseMeter {
             History history, List<Outages> clients, long from, long until) {
         var first = from == history.injectedAt().orElseThrow();
         LongPredicate within = moment -> (first || moment >= from) && moment < until;
+        var starved = StarvedTime.of(history);
         return new ReleaseEvent.StepDisruption(
                 ServiceRecovery.of(history, client -> true).stream()
                         .filter(recovery -> recovery.disruptions().stream()
@@ -77,7 +82,20 @@ public final class ReleaseMeter {
                 (int) clients.stream()
                         .flatMap(requests -> requests.observed().stream().filter(requests::failed))
                         .filter(op -> within.test(op.scheduled()))
-                        .count());
+                        .count(),
+                clients.stream()
+                        .map(requests -> certainDowntime(requests, outage -> within.test(outage.to()), starved))
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow());
+    }
+
+    private static Duration certainDowntime(Outages requests, Predicate<Outage> counted, StarvedTime starved) {
+        var waited = requests.unbroken().stream()
+                .filter(counted)
+                .map(outage -> ObjectUtils.min(outage.measured(), starved.inGap(outage.from(), outage.to())))
+                .reduce(Duration.ZERO, Duration::plus);
+        return ObjectUtils.max(
+                Duration.ZERO, ClientDowntime.of(requests, counted).measured().minus(waited));
     }
 
     /** The pods show this whatever tool deployed the release, and whether or not a manifest names the workload. */

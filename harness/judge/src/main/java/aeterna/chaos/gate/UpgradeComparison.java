@@ -121,8 +121,19 @@ public final class UpgradeComparison {
             return ComparisonState.FINE;
         }
         var pairs = hasControl() ? Math.min(upgrades.size(), controls.size()) : upgrades.size();
-        var clear = length == Length.DOWNTIME && excess > control(length) + 2 * margin(length);
+        var clear = length == Length.DOWNTIME && certainDowntime() > 2 * (control(length) + margin(length));
         return pairs >= (clear ? 1 : MOST_PAIRS) ? ComparisonState.WORSE : ComparisonState.SUSPICIOUS;
+    }
+
+    /** A busy host can stall any one trial. */
+    private long certainDowntime() {
+        return upgrades.stream()
+                .mapToLong(trial -> Stream.concat(Stream.of(trial.upgrade()), trial.rollback().stream())
+                        .mapToLong(step -> step.certainDowntime().toMillis())
+                        .max()
+                        .orElseThrow())
+                .min()
+                .orElseThrow();
     }
 
     private double least(Length length) {

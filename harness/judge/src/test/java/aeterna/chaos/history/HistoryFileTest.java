@@ -223,8 +223,8 @@ class HistoryFileTest {
                 .add(new ReleaseEvent.RollbackBegan(11))
                 .add(new ReleaseEvent.UpgradeMeasured(
                         12,
-                        new ReleaseEvent.StepDisruption(seconds, seconds, 4),
-                        Optional.of(new ReleaseEvent.StepDisruption(seconds, Duration.ZERO, 1)),
+                        new ReleaseEvent.StepDisruption(seconds, seconds, 4, seconds),
+                        Optional.of(new ReleaseEvent.StepDisruption(seconds, Duration.ZERO, 1, Duration.ZERO)),
                         latency,
                         List.of(new ReleaseEvent.ReplacedWorkload("shop", "Deployment", "web"))))
                 .add(new ReleaseEvent.ClientsMeasured(

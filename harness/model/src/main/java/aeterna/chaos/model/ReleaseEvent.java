@@ -40,11 +40,13 @@ public sealed interface ReleaseEvent extends Entry {
      *
      * @param downtime the sum of the outages of the client that had the most
      * @param failed the bad requests of all clients
+     * @param certainDowntime the downtime without the time in which the stack waited for the host's CPUs
      */
-    record StepDisruption(Duration recoveryTime, Duration downtime, int failed) {
-        /** That of a whole experiment. */
+    record StepDisruption(Duration recoveryTime, Duration downtime, int failed, Duration certainDowntime) {
+        /** That of a whole experiment, without any excuse. */
         public static StepDisruption of(ServiceLevels levels) {
-            return new StepDisruption(levels.recoveryTime(), levels.totalDowntime(), levels.failed());
+            return new StepDisruption(
+                    levels.recoveryTime(), levels.totalDowntime(), levels.failed(), levels.totalDowntime());
         }
     }
 

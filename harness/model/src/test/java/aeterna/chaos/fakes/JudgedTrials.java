@@ -269,6 +269,11 @@ public final class JudgedTrials {
 
     /** The same as an upgrade that replaced the pods of a controller of that kind; of none if it is empty. */
     public JudgedTrials upgraded(long millis, long downMillis, String kind) {
+        return upgraded(millis, downMillis, 0, kind);
+    }
+
+    /** The same on a host whose CPUs the stack waited for during a part of the downtime. */
+    public JudgedTrials upgraded(long millis, long downMillis, long waitedMillis, String kind) {
         var levels = disrupted(millis, downMillis)
                 .histories
                 .get(histories.size() - 1)
@@ -277,7 +282,11 @@ public final class JudgedTrials {
                 .levels();
         return with(new ReleaseEvent.UpgradeMeasured(
                 9,
-                ReleaseEvent.StepDisruption.of(levels),
+                new ReleaseEvent.StepDisruption(
+                        levels.recoveryTime(),
+                        levels.totalDowntime(),
+                        levels.failed(),
+                        levels.totalDowntime().minusMillis(waitedMillis)),
                 Optional.empty(),
                 levels.after(),
                 kind.isEmpty() ? List.of() : List.of(new ReleaseEvent.ReplacedWorkload("shop", kind, "web"))));
