@@ -11,11 +11,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,6 +68,7 @@ public final class Outages {
     private final boolean[] bad;
     private final List<Outage> unbroken = new ArrayList<>();
 
+    private final Set<Outage> withBadRequest = new HashSet<>();
     private final long injectedAt;
     private final long judgedUntil;
     private final AbsentReads absent;
@@ -94,10 +96,15 @@ public final class Outages {
         classify();
         for (var i = 0; i < ops.size() && due[i] < judgedUntil; i++) {
             if (evidence[i] != RequestEvidence.SERVED) {
-                Optional.of(spanning(i, i))
-                        .filter(outage -> outage.to() >= injectedAt)
-                        .ifPresent(unbroken::add);
-                i = nextServed(i);
+                var outage = spanning(i, i);
+                var served = nextServed(i);
+                if (outage.to() >= injectedAt) {
+                    unbroken.add(outage);
+                    if (IntStream.range(i, served).anyMatch(number -> bad[number])) {
+                        withBadRequest.add(outage);
+                    }
+                }
+                i = served;
             }
         }
     }
@@ -263,6 +270,11 @@ public final class Outages {
     /** The unbroken outages during the observation, in order: each ends with the first request that is served. */
     List<Outage> unbroken() {
         return unbroken;
+    }
+
+    /** Whether a request of an unbroken outage failed, was too slow or blocked. Otherwise the outage is a short pause. */
+    boolean hasBadRequest(Outage outage) {
+        return withBadRequest.contains(outage);
     }
 
     /** The outage that contains both requests, and whatever was served between them. */

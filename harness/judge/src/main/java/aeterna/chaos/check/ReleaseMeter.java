@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -44,7 +45,14 @@ public final class ReleaseMeter {
                 .map(promise -> ((ErrorRateAtMost) promise).measured(history))
                 .findFirst();
         var measured = new ReleaseEvent.ClientsMeasured(now, latencies, errorRate);
-        return history.isUpgrade() ? List.of(measured, upgrade(history, clients, now)) : List.of(measured);
+        return List.of(
+                measured,
+                history.isUpgrade()
+                        ? upgrade(history, clients, now)
+                        : new ReleaseEvent.DisruptionMeasured(
+                                now,
+                                disruption(
+                                        history, clients, history.injectedAt().orElseThrow(), Long.MAX_VALUE)));
     }
 
     private static ReleaseEvent.UpgradeMeasured upgrade(History history, List<Outages> clients, long now) {
@@ -65,6 +73,9 @@ public final class ReleaseMeter {
             History history, List<Outages> clients, long from, long until) {
         var first = from == history.injectedAt().orElseThrow();
         LongPredicate within = moment -> (first || moment >= from) && moment < until;
+        // On a busy host, many requests are served a little late. Those pauses are no disruption of the release's.
+        Function<Outages, Predicate<Outage>> counted =
+                requests -> outage -> within.test(outage.to()) && requests.hasBadRequest(outage);
         var starved = StarvedTime.of(history);
         return new ReleaseEvent.StepDisruption(
                 ServiceRecovery.of(history, client -> true).stream()
@@ -74,19 +85,19 @@ public final class ReleaseMeter {
                         .map(ServiceRecovery::took)
                         .max(Comparator.naturalOrder())
                         .orElse(Duration.ZERO),
-                clients.stream()
-                        .map(requests -> ClientDowntime.of(requests, outage -> within.test(outage.to()))
-                                .measured())
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow(),
+                longest(
+                        clients,
+                        requests -> ClientDowntime.of(requests, counted.apply(requests))
+                                .measured()),
                 (int) clients.stream()
                         .flatMap(requests -> requests.observed().stream().filter(requests::failed))
                         .filter(op -> within.test(op.scheduled()))
                         .count(),
-                clients.stream()
-                        .map(requests -> certainDowntime(requests, outage -> within.test(outage.to()), starved))
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow());
+                longest(clients, requests -> certainDowntime(requests, counted.apply(requests), starved)));
+    }
+
+    private static Duration longest(List<Outages> clients, Function<Outages, Duration> downtime) {
+        return clients.stream().map(downtime).max(Comparator.naturalOrder()).orElseThrow();
     }
 
     private static Duration certainDowntime(Outages requests, Predicate<Outage> counted, StarvedTime starved) {

@@ -65,8 +65,8 @@ public final class UpgradeComparison {
                 .flatMap(history -> history.first(ReleaseEvent.UpgradeMeasured.class).stream())
                 .toList();
         controls = proven(restarts)
-                .flatMap(history -> history.first(RunEvent.ServiceMeasured.class).stream())
-                .map(measured -> ReleaseEvent.StepDisruption.of(measured.levels()))
+                .flatMap(history -> history.first(ReleaseEvent.DisruptionMeasured.class).stream())
+                .map(ReleaseEvent.DisruptionMeasured::disruption)
                 .toList();
     }
 

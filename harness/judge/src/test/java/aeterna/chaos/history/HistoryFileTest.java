@@ -227,6 +227,8 @@ class HistoryFileTest {
                         Optional.of(new ReleaseEvent.StepDisruption(seconds, Duration.ZERO, 1, Duration.ZERO)),
                         latency,
                         List.of(new ReleaseEvent.ReplacedWorkload("shop", "Deployment", "web"))))
+                .add(new ReleaseEvent.DisruptionMeasured(
+                        12, new ReleaseEvent.StepDisruption(seconds, seconds, 4, seconds)))
                 .add(new ReleaseEvent.ClientsMeasured(
                         12,
                         Map.of("c", new ReleaseEvent.BaselineLatency(seconds, seconds)),

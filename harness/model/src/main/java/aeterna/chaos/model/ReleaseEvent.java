@@ -38,7 +38,7 @@ public sealed interface ReleaseEvent extends Entry {
     /**
      * What one step did to the clients.
      *
-     * @param downtime the sum of the outages of the client that had the most
+     * @param downtime the sum of the outages with a bad request, for the client that had the most
      * @param failed the bad requests of all clients
      * @param certainDowntime the downtime without the time in which the stack waited for the host's CPUs
      */
@@ -49,6 +49,9 @@ public sealed interface ReleaseEvent extends Entry {
                     levels.recoveryTime(), levels.totalDowntime(), levels.failed(), levels.totalDowntime());
         }
     }
+
+    /** What an experiment other than an upgrade did to the clients, measured as a step of an upgrade is. */
+    record DisruptionMeasured(long at, StepDisruption disruption) implements ReleaseEvent {}
 
     /** The controller of a pod that an upgrade replaced. A bare pod has its own name, and the kind {@code Pod}. */
     record ReplacedWorkload(String namespace, String kind, String name) {

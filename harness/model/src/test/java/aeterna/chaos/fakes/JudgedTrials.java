@@ -264,7 +264,10 @@ public final class JudgedTrials {
                 latency,
                 latency,
                 latency);
-        return recovered(millis).with(new RunEvent.ServiceMeasured(9, levels));
+        return recovered(millis)
+                .with(
+                        new RunEvent.ServiceMeasured(9, levels),
+                        new ReleaseEvent.DisruptionMeasured(9, ReleaseEvent.StepDisruption.of(levels)));
     }
 
     /** The same as an upgrade that replaced the pods of a controller of that kind; of none if it is empty. */

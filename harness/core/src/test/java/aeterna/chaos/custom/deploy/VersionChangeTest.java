@@ -8,6 +8,7 @@ import aeterna.chaos.check.Promises;
 import aeterna.chaos.cluster.ClusterObjects;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.state.Rollout;
+import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fault.catalog.UpgradeFaults;
@@ -16,6 +17,7 @@ import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.ReleaseEvent;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.own.OwnStack;
@@ -260,6 +262,26 @@ class VersionChangeTest {
 
         assertThat(measured.upgrade().failed()).isZero();
         assertThat(measured.rollback().orElseThrow().downtime()).isBetween(ofMillis(2_900), ofMillis(3_100));
+    }
+
+    @Test
+    void aPauseWithoutABadRequestIsNoDisruption() throws Exception {
+        var change = newImage();
+        rig.service.whenDown(FakeService.Dark.HOLDING);
+        onImage.put("web:2@0", () -> rig.service.fail(ofMillis(700)));
+
+        var history = roundTrip(change).history();
+
+        assertThat(history.first(RunEvent.ServiceMeasured.class)
+                        .orElseThrow()
+                        .levels()
+                        .totalDowntime())
+                .isGreaterThan(ofMillis(500));
+        assertThat(history.first(ReleaseEvent.UpgradeMeasured.class)
+                        .orElseThrow()
+                        .upgrade()
+                        .downtime())
+                .isZero();
     }
 
     @Test
