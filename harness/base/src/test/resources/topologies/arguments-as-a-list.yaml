@@ -27,3 +27,4 @@ nodes:
               value: topology.kubernetes.io/zone=south
 # What must come of it:
 # taken: north has node-1, south has node-2, 6443 is the API
+# apiServer: ignored (only node labels are read from kubeadm patches)

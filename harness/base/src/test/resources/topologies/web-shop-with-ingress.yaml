@@ -37,4 +37,4 @@ nodes:
             node-labels: "disk=fast"
 # What must come of it:
 # taken: eu-1 has node-1, eu-2 has node-2, eu-3 has node-3, 6443 is the API, 80 is 80, 443 is 443
-# name (use --name): ignored (no effect on a testbed)
+# name (a testbed takes it from --name): ignored (no effect on a testbed)

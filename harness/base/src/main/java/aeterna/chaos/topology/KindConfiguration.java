@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Parses a kind configuration with kind's defaults. Fields that do not affect a testbed are ignored with a note. All errors are reported
@@ -115,10 +116,24 @@ final class KindConfiguration {
         }
 
         errors.throwIfAny(root.file(), "is not a valid testbed topology", EXAMPLE);
+        remarkOnPatches(Stream.of(List.of(root), controlPlanes, workers).flatMap(List::stream));
         if (!ignoredKeys.isEmpty()) {
             remarks.add(String.join(", ", ignoredKeys) + ": ignored (no effect on a testbed)");
         }
         return new TopologyReading(ports.with(name, nodes), List.copyOf(remarks));
+    }
+
+    private void remarkOnPatches(Stream<Yaml> levels) {
+        // A malformed patch is no error unless labels are read from it.
+        var others = levels.flatMap(level -> new ValidationErrors()
+                                .reading(() -> NodeLabels.otherSettings(level).toList())
+                                .orElse(List.of("malformed patches"))
+                                .stream())
+                .distinct()
+                .toList();
+        if (!others.isEmpty()) {
+            remarks.add(String.join(", ", others) + ": ignored (only node labels are read from kubeadm patches)");
+        }
     }
 
     private void require(String key, String usual, Set<String> allowed) {
@@ -137,7 +152,7 @@ final class KindConfiguration {
     private void known(Yaml mapping, Set<String> keys) {
         for (var key : errors.reading(mapping::keys).orElse(List.of())) {
             if (IGNORED_KEYS.contains(key.text())) {
-                ignoredKeys.add(key.text().equals("name") ? "name (use --name)" : key.text());
+                ignoredKeys.add(key.text().equals("name") ? "name (a testbed takes it from --name)" : key.text());
             } else if (!keys.contains(key.text())) {
                 var near = Nearest.to(key.text(), keys);
                 errors.add(

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads a node's labels from a kind configuration: from {@code labels}, and from kubeadm patches that set {@code node-labels}. */
@@ -41,6 +42,32 @@ final class NodeLabels {
                 .flatMap(NodeLabels::flag)
                 .ifPresent(flag -> labels.putAll(split(flag)));
         return labels;
+    }
+
+    /** The settings in the patches of a cluster or a node that are not read, such as {@code taints}. */
+    static Stream<String> otherSettings(Yaml level) {
+        var merged = items(level, "kubeadmConfigPatches").flatMap(text -> text.documents().stream());
+        var operations = items(level, "kubeadmConfigPatchesJSON6902")
+                .flatMap(patch -> patch.get("patch").documents().stream())
+                .flatMap(list -> list.list().stream())
+                .flatMap(operation -> merging(operation).stream());
+        return Stream.concat(merged, operations)
+                .flatMap(NodeLabels::settings)
+                .filter(name -> !Set.of("kind", "apiVersion", "metadata", FLAG).contains(name));
+    }
+
+    private static Stream<String> settings(Yaml part) {
+        if (part.has("name") && part.has("value")) {
+            return part.textAt("name").stream();
+        }
+        return part.isMapping()
+                ? part.map().entrySet().stream()
+                        // A JSON Patch addresses an item of a list by its index.
+                        .flatMap(entry -> ARGUMENTS.contains(entry.getKey())
+                                        || entry.getKey().matches("-|\\d+")
+                                ? settings(entry.getValue())
+                                : Stream.of(entry.getKey()))
+                : part.listAt().stream().flatMap(NodeLabels::settings);
     }
 
     /** All patches as merge patches, in the order in which kind applies them. */

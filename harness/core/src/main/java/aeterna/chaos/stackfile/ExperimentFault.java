@@ -167,7 +167,7 @@ final class ExperimentFault {
         body.find("delay").filter(any -> type.name().equals("stall-disk")).ifPresent(delay -> {
             throw delay.problem("stall-disk has no 'delay': it blocks all writes", "To delay them, use slow-disk.");
         });
-        return Section.of(body, keys(type));
+        return TargetSection.section(body, keys(type));
     }
 
     /** The keys that can stand under a fault's name. */

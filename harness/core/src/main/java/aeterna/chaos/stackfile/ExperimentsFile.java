@@ -101,7 +101,7 @@ public record ExperimentsFile(Yaml section) {
         return new BuiltInExperiments(experiments, entries.expected());
     }
 
-    private void throwIfAny(ValidationErrors errors) {
+    void throwIfAny(ValidationErrors errors) {
         errors.throwIfAny(section.file(), "is invalid", "See docs/reference/experiments.md.");
     }
 }

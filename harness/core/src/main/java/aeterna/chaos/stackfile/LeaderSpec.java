@@ -71,12 +71,21 @@ public record LeaderSpec(
         return labels;
     }
 
-    /** The text of a label selector; throws a problem if it is malformed. */
+    /** The text of a label selector; throws a problem if it is malformed or contradicts itself. */
     static String selector(Yaml value) {
         if (!value.isText()
                 || !Arrays.stream(value.text().split(",", -1))
                         .allMatch(label -> label.strip().matches("[\\w./-]+=[\\w.-]*"))) {
             throw malformed("label", value);
+        }
+        var last = labels(value.text());
+        for (var label : value.text().split(",", -1)) {
+            var parts = label.strip().split("=", 2);
+            if (!last.get(parts[0]).equals(parts[1])) {
+                throw value.problem(
+                        "the selector repeats the key '" + parts[0] + "', so no pod can match it",
+                        "A pod must have all the labels. Keep one value, or use a label that the pods share.");
+            }
         }
         return value.text();
     }

@@ -60,7 +60,7 @@ public record StackFile(
     /** Each client needs one of the testbed's reserved node ports. */
     public static final int MAX_CLIENTS = CustomPorts.COUNT;
 
-    static final int MAX_BYTES = 256 * 1024;
+    public static final int MAX_BYTES = 256 * 1024;
 
     public static final String REFERENCE = "See docs/reference/stack-yaml.md.";
 

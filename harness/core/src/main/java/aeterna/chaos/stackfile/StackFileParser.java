@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Parses a stack file. It reports all errors together, and each mistake only once. */
 public final class StackFileParser {
@@ -93,11 +92,11 @@ public final class StackFileParser {
                         .keySet(),
                 section.filter(read -> promises.isPresent() && objectives.isPresent()),
                 errors);
-        var experiments = errors.reading(
-                () -> Stream.concat(file.find("experiments").stream(), added.map(ExperimentsFile::section).stream())
-                        .flatMap(entries -> experimentsSection.read(entries).stream())
-                        .toList());
+        var experiments = new ArrayList<ExperimentSpec>();
+        errors.attempt(
+                () -> file.find("experiments").map(experimentsSection::read).ifPresent(experiments::addAll));
         var expected = new ArrayList<>(experimentsSection.expected());
+        var ownExpected = expected.size();
         errors.attempt(() -> file.find("expected")
                 .ifPresent(faults -> faults.map()
                         .forEach((fault, verdict) -> errors.reading(() -> Expectations.expectation(verdict))
@@ -109,7 +108,13 @@ public final class StackFileParser {
                 .toList());
         var timeout = errors.reading(() -> file.find("clientTimeout").map(StackFile::duration));
         throwIfAny();
-        var times = withWritersOf(experiments.orElseThrow(), promises.orElseThrow());
+        added.ifPresent(other -> {
+            errors.attempt(() -> experiments.addAll(experimentsSection.read(other.section())));
+            experimentsSection.expected().stream().skip(ownExpected).forEach(expected::add);
+            rejectDuplicates(expected);
+            other.throwIfAny(errors);
+        });
+        var times = withWritersOf(experiments, promises.orElseThrow());
         evidence.orElseThrow().rejectUnusedKeys(times.noDataLoss(), errors);
         var stack = new StackFile(
                 name.orElseThrow(),
@@ -122,7 +127,7 @@ public final class StackFileParser {
                 timeout.orElseThrow().orElse(ProbeMain.DEFAULT_CLIENT_TIMEOUT),
                 objectives.orElseThrow(),
                 timers.orElseThrow(),
-                experiments.orElseThrow(),
+                experiments,
                 userWork,
                 assumed.orElseThrow(),
                 root.file());

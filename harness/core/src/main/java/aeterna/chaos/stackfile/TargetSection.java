@@ -70,7 +70,21 @@ final class TargetSection {
         if (!value.isMapping()) {
             throw value.problem("a target is expected here", "Write it as a mapping, such as {workload: web}.");
         }
-        return Section.of(value, KEYS);
+        return section(value, KEYS);
+    }
+
+    /** A mapping with these keys. The nearest key to {@code pod} is {@code node}, which would be a far wider fault. */
+    static Section section(Yaml value, Set<String> keys) {
+        value.keys().stream()
+                .filter(key -> key.text().matches("pods?|podName") && !keys.contains(key.text()))
+                .filter(key -> keys.contains("workload"))
+                .forEach(key -> {
+                    throw key.problem(
+                            "unknown key '" + key.text() + "': a target cannot name a pod",
+                            "Use workload: NAME, or label: KEY=VALUE. For one pod of a StatefulSet, use label: "
+                                    + "statefulset.kubernetes.io/pod-name=NAME.");
+                });
+        return Section.of(value, keys);
     }
 
     private static String role(Section target, List<String> allowed) {

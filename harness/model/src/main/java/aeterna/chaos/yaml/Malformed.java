@@ -14,6 +14,8 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Translates YAML parser errors into messages about common typing and pasting mistakes. */
 final class Malformed {
+    static final String NO_BREAK_SPACE = "\u00A0";
+
     /** A common mistake: the pattern that detects it, its description and its fix. */
     private record CommonMistake(Pattern sign, String what, String remedy) {}
 
@@ -23,7 +25,7 @@ final class Malformed {
                     "this line is a Markdown code fence, not YAML",
                     "Delete the opening and closing fences."),
             new CommonMistake(
-                    Pattern.compile("\u00A0"),
+                    Pattern.compile(NO_BREAK_SPACE),
                     "this line contains a no-break space, which is common in text copied from a web page",
                     "Replace it with a regular space."),
             new CommonMistake(

@@ -252,7 +252,11 @@ public final class Yaml {
 
     /** An error at this value's position. */
     public Problem problem(String what, String remedy) {
-        return new Problem(what, remedy).at(file(), line() + 1);
+        // The quoted text would look right.
+        var hint = what.contains(Malformed.NO_BREAK_SPACE)
+                ? "The text contains a no-break space, which is common in text copied from a web page. Replace it with a regular space. "
+                : "";
+        return new Problem(what, hint + remedy).at(file(), line() + 1);
     }
 
     /** The value of a required key. */
