@@ -21,8 +21,18 @@ public final class Backends {
     public static List<Yaml> services(ManifestModel manifests, PodController pods) {
 
         return manifests.selecting("Service", pods).stream()
-                .filter(Backends::servesClients)
+                .filter(service -> servesClients(service)
+                        && clientPorts(service).anyMatch(port -> isEndpoint(manifests, pods, port)))
                 .toList();
+    }
+
+    /** Whether selected pods get the requests for a port of a Service. They do not if they lack its named target port. */
+    public static boolean isEndpoint(ManifestModel manifests, PodController pods, Yaml servicePort) {
+        var target = target(servicePort);
+        return target.matches("\\d*")
+                // An operator adds ports that the manifests do not show.
+                || !manifests.isDeclared(pods.object())
+                || ports(pods).stream().anyMatch(port -> port.is(target, "name"));
     }
 
     /** False for a Service that is only for monitoring, for peer discovery, or for one pod, where no other pod could take over. */

@@ -2,11 +2,13 @@ package aeterna.chaos.manifest;
 
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the fields that every Kubernetes object has. A missing field is the empty string. */
@@ -30,6 +32,11 @@ public final class KubeObjects {
             "ValidatingAdmissionPolicy",
             "ValidatingAdmissionPolicyBinding",
             "ValidatingWebhookConfiguration");
+
+    /** File modes are written as 0644 or as 420. */
+    private static final Pattern OCTAL = Pattern.compile("0o?[0-7]{1,18}");
+
+    private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,18}(\\.\\d{1,18})?");
 
     private KubeObjects() {}
 
@@ -153,5 +160,31 @@ public final class KubeObjects {
     /** The entries of all mappings in a value, at any depth. */
     public static Stream<Map.Entry<String, Yaml>> fields(Yaml value) {
         return value.descendants().filter(Yaml::isMapping).flatMap(mapping -> mapping.map().entrySet().stream());
+    }
+
+    /** Whether kubectl reads the same from both, whatever their order of keys, their style, their quotes and their aliases. */
+    public static boolean areEqual(Yaml one, Yaml other) {
+        return content(one.expanded()).equals(content(other.expanded()));
+    }
+
+    private static Object content(Yaml value) {
+        if (value.isMapping()) {
+            return value.map().entrySet().stream()
+                    .filter(entry -> entry.getValue().has())
+                    .collect(Collectors.toMap(Map.Entry::getKey, entry -> content(entry.getValue())));
+        }
+        if (value.isList()) {
+            return value.list().stream().map(KubeObjects::content).toList();
+        }
+        if (value.isPlain() && (value.isTrue() || value.isFalse())) {
+            return value.isTrue();
+        }
+        if (value.isPlain() && OCTAL.matcher(value.text()).matches()) {
+            return BigDecimal.valueOf(Long.parseLong(value.text().replace("o", ""), 8))
+                    .stripTrailingZeros();
+        }
+        return value.isPlain() && DECIMAL.matcher(value.text()).matches()
+                ? new BigDecimal(value.text()).stripTrailingZeros()
+                : value.text();
     }
 }

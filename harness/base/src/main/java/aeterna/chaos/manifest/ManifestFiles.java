@@ -130,7 +130,7 @@ public record ManifestFiles(
             if (first != null
                     && !KubeObjects.name(object).isEmpty()
                     && !directory(first).equals(directory(object))
-                    && !first.document().equals(object.document())) {
+                    && !KubeObjects.areEqual(first, object)) {
                 throw object.problem(
                         KubeObjects.title(object) + " is also defined at " + first.place(),
                         "Subdirectories are read too. Specify a directory that has only one of the definitions.");

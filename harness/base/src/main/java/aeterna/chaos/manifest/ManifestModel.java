@@ -182,8 +182,17 @@ public class ManifestModel {
         return controllers.beside(object);
     }
 
-    /** The workloads behind a Service. */
+    /** The workloads that get a Service's requests, on any port. */
     public List<PodController> behind(Yaml service) {
+        var ports = service.listAt("spec", "ports");
+        return selectedByService(service).stream()
+                .filter(workload ->
+                        ports.isEmpty() || ports.stream().anyMatch(port -> Backends.isEndpoint(this, workload, port)))
+                .toList();
+    }
+
+    /** The workloads that a Service selects, even if they lack its ports. */
+    public List<PodController> selectedByService(Yaml service) {
         return Selector.in(service)
                 .filter(any -> Backends.hasPods(service))
                 .map(selector -> selectedWithRoles(service, selector))

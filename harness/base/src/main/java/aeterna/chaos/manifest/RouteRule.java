@@ -32,10 +32,10 @@ public record RouteRule(Yaml route, Optional<String> host, String path, boolean 
     public static Stream<String> services(Yaml route) {
         return Stream.of(route)
                 .filter(object -> KINDS.contains(KubeObjects.kind(object)))
-                .flatMap(object -> KubeObjects.specValues(object, "services?|backendRefs|to|destination"))
+                .flatMap(object -> KubeObjects.specValues(object, "services?|backend(Refs)?|to|destination"))
                 .flatMap(value -> value.isList() ? value.list().stream() : Stream.of(value))
                 .filter(backend -> isLocal(backend, route))
-                .flatMap(backend -> backend.textAt("name").or(() -> backend.textAt("host")).stream())
+                .flatMap(backend -> serviceName(backend).or(() -> backend.textAt("host")).stream())
                 .map(host -> host.replaceFirst("\\..*", ""));
     }
 
@@ -48,7 +48,12 @@ public record RouteRule(Yaml route, Optional<String> host, String path, boolean 
 
     /** The name of its Service. */
     public String service() {
-        return backend.textAt("name").orElse("");
+        return serviceName(backend).orElse("");
+    }
+
+    /** Before v1, an Ingress had {@code serviceName} and {@code servicePort}. */
+    private static Optional<String> serviceName(Yaml backend) {
+        return backend.textAt("name").or(() -> backend.textAt("serviceName"));
     }
 
     /** The number or the name of the Service's port. */
@@ -56,6 +61,7 @@ public record RouteRule(Yaml route, Optional<String> host, String path, boolean 
         return backend.textAt("port")
                 .or(() -> backend.textAt("port", "number"))
                 .or(() -> backend.textAt("port", "name"))
+                .or(() -> backend.textAt("servicePort"))
                 .orElse("");
     }
 
@@ -81,14 +87,21 @@ public record RouteRule(Yaml route, Optional<String> host, String path, boolean 
         var rules = new ArrayList<RouteRule>();
         for (var rule : ingress.listAt("spec", "rules")) {
             for (var path : rule.listAt("http", "paths")) {
-                path.at("backend", "service")
+                path.at("backend")
+                        .flatMap(RouteRule::serviceIn)
                         .ifPresent(backend -> rules.add(toBackend(
                                 ingress, rule.textAt("host").filter(host -> !host.isEmpty()), path, strips, backend)));
             }
         }
-        ingress.at("spec", "defaultBackend", "service")
+        ingress.at("spec", "defaultBackend")
+                .or(() -> ingress.at("spec", "backend"))
+                .flatMap(RouteRule::serviceIn)
                 .ifPresent(backend -> rules.add(toBackend(ingress, Optional.empty(), backend, false, backend)));
         return rules;
+    }
+
+    private static Optional<Yaml> serviceIn(Yaml backend) {
+        return backend.has("serviceName") ? Optional.of(backend) : backend.at("service");
     }
 
     private static RouteRule toBackend(Yaml ingress, Optional<String> host, Yaml path, boolean strips, Yaml backend) {

@@ -62,8 +62,8 @@ final class InitCommand implements Runnable {
             names = "--stack-name",
             paramLabel = "NAME",
             description =
-                    "The name of the stack and of its Helm release (default: the last source's directory, or the namespace"
-                            + " for standard input).")
+                    "The name of the stack and of its Helm release (default: the name of the last source's chart or"
+                            + " directory, or the namespace for standard input).")
     private String name;
 
     @Option(

@@ -4,25 +4,39 @@ import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.manifest.ConfigReference;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.ProductionObjects;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The settings of some workloads: their variables, traced to the Secrets and ConfigMaps that they come from, arguments and files. */
 final class DraftEnvironment {
+    /** The name of a variable or a key that holds a password. */
+    static final Pattern PASSWORD = Pattern.compile("(?i)(?!.*(EMPTY|RANDOM))(.*PASS(WORD)?(_SUPERUSER)?|(.*_)?AUTH)");
+
+    /** The password of Redis or RabbitMQ in an argument or a file, unless it is a reference. */
+    private static final Pattern CONFIGURED_PASSWORD =
+            Pattern.compile("(?:(?:^\\s*|--)requirepass\\s+|^\\s*default_pass\\s*=\\s*)[\"']?([^\\s\"'$`]++)(?![$`])");
+
+    /** The value of a variable such as {@code USE_PASSWORD}. */
+    private static final Pattern SWITCH_OR_FILE = Pattern.compile("(?i)true|false|yes|no|on|off|0|1|/.*/.*");
+
     private static final Pattern ALIAS = Pattern.compile("\\$\\((\\w+)\\)");
 
     private final ManifestIndex manifests;
     private final Map<String, Variable> variables = new LinkedHashMap<>();
     private final Map<String, Variable> secretFiles = new LinkedHashMap<>();
     private final List<String> lines = new ArrayList<>();
+    private final Set<String> plainPasswords = new LinkedHashSet<>();
 
     DraftEnvironment(ManifestIndex manifests, List<PodController> workloads) {
         this.manifests = manifests;
@@ -54,12 +68,18 @@ final class DraftEnvironment {
         return lines.stream().flatMap(line -> pattern.matcher(line).results());
     }
 
-    /** A value that the manifests spell out, traced to a Secret of the pods that has the same value. */
+    /** The passwords in the containers' own variables and arguments, and in ConfigMaps that they mount. */
+    Set<String> plainPasswords() {
+        return plainPasswords;
+    }
+
+    /** A value that the manifests spell out, traced to a Secret that has the same value. The pods' own are preferred. */
     Variable literal(String text) {
         return Stream.concat(variables.values().stream(), secretFiles.values().stream())
                 .filter(variable ->
                         variable.secret().isPresent() && variable.text().equals(Optional.of(text)))
                 .findFirst()
+                .or(() -> manifests.holding(text))
                 .orElse(unstored(Optional.of(text)));
     }
 
@@ -75,6 +95,7 @@ final class DraftEnvironment {
             texts.add(String.join(" ", container.textListAt("command")) + " "
                     + String.join(" ", container.textListAt("args")));
         });
+        texts.forEach(this::addPlainPasswords);
         ConfigReference.in(pod)
                 .filter(reference -> !reference.field().endsWith("Ref"))
                 .forEach(volume -> manifests
@@ -85,12 +106,29 @@ final class DraftEnvironment {
                                 secretFiles.putIfAbsent(
                                         key.toUpperCase(Locale.ROOT).replaceAll("\\W", "_"),
                                         entry("Secret", volume.name().text(), key));
+                            } else {
+                                addPlainPasswords(text);
                             }
                         }));
         texts.stream()
                 .flatMap(String::lines)
                 .filter(line -> !line.strip().startsWith("#"))
                 .forEach(lines::add);
+    }
+
+    private void addPlainPasswords(String text) {
+        text.lines()
+                .flatMap(line -> CONFIGURED_PASSWORD.matcher(line).results())
+                .forEach(found -> plainPasswords.add(found.group(1)));
+    }
+
+    /** The variable, or the Secret with its value if it is a password in plain text. */
+    private Variable traced(String name, Variable variable) {
+        var password = variable.text()
+                .filter(text -> !variable.stored() && PASSWORD.matcher(name).matches())
+                .filter(text -> !SWITCH_OR_FILE.matcher(text).matches());
+        password.ifPresent(plainPasswords::add);
+        return password.flatMap(manifests::holding).orElse(variable);
     }
 
     private void read(Yaml container, PodController workload) {
@@ -114,9 +152,16 @@ final class DraftEnvironment {
                         .ifPresent(found -> variables.putIfAbsent(name.replaceFirst("_+FILE$", ""), found));
             } else if (!variable.text().equals(Optional.of(""))) {
                 // Images treat an empty variable as unset.
-                variables.putIfAbsent(name, variable);
+                variables.putIfAbsent(name, traced(name, variable));
             }
         });
+        // A client needs a password even if the server accepts any.
+        if (Optional.ofNullable(own.get("POSTGRES_HOST_AUTH_METHOD"))
+                .flatMap(Variable::text)
+                .equals(Optional.of("trust"))) {
+            variables.computeIfAbsent(
+                    "POSTGRES_PASSWORD", name -> traced(name, unstored(Optional.of(ProductionObjects.TEST_VALUE))));
+        }
     }
 
     /** The Secret key behind a file, for variables such as {@code POSTGRES_PASSWORD_FILE}. */

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the hosts that workloads connect to, and that no Service of the manifests provides. It reports no other part of a value. */
@@ -32,6 +33,8 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
     private static final Pattern STORE_URL = Pattern.compile(
             "\\b(postgres(ql)?|mysql|mariadb|sqlserver|mongodb|rediss?|amqps?|nats|smtps?|ldaps?)(\\+\\w+)?://.+");
     private static final Pattern SETTING = Pattern.compile("[\\s\"-]*+([\\w.-]++)\"?\\s*[:=]\\s*[\"']?(.+)");
+    private static final Pattern TURNED_OFF =
+            Pattern.compile("(?i)[\\s\"-]*+([\\w.-]+[_.-])enabled?\"?\\s*[:=]\\s*[\"']?(false|no|off|0)[\"']?\\s*");
     private static final Pattern HOST = Pattern.compile("([a-z][a-z0-9.-]*|\\d+(?:\\.\\d+){3})(:\\d+)?");
     private static final Pattern NOT_REMOTE = Pattern.compile(
             "localhost|127\\..*|0\\.0\\.0\\.0|kubernetes(\\.default.*)?|true|false|yes|no|on|off|none|null|auto");
@@ -87,10 +90,25 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
                     .filter(file -> !file.getKey().endsWith(".json")
                             || STORE_URL.matcher(file.getValue()).find())
                     .map(Map.Entry::getValue);
-            return Stream.of(variables, literals, files)
+            return inUse(Stream.of(variables, literals, files)
                     .flatMap(texts -> texts)
                     .flatMap(String::lines)
-                    .filter(line -> !line.strip().startsWith("#"));
+                    .filter(line -> !line.strip().startsWith("#"))
+                    .toList());
+        });
+    }
+
+    /** Without the settings of a feature that is turned off, such as {@code MYSQL_HOST} beside {@code MYSQL_ENABLED=false}. */
+    private static Stream<String> inUse(List<String> lines) {
+        var off = lines.stream()
+                .map(TURNED_OFF::matcher)
+                .filter(Matcher::matches)
+                .map(feature -> feature.group(1))
+                .collect(Collectors.toSet());
+        return lines.stream().filter(line -> {
+            var setting = SETTING.matcher(line);
+            var key = setting.matches() ? setting.group(1) : "";
+            return IntStream.range(1, key.length()).noneMatch(end -> off.contains(key.substring(0, end)));
         });
     }
 

@@ -4,6 +4,7 @@ import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestModel;
+import aeterna.chaos.manifest.NamespaceIndex;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.ProductionObjects;
 import aeterna.chaos.stackfile.TestChanges;
@@ -24,8 +25,9 @@ import java.util.stream.Stream;
  * The objects that a draft omits because only production can serve them, and the test Secrets that replace some of them.
  *
  * @param secrets by {@code NAME} in the stack's namespace, and otherwise by {@code NAMESPACE/NAME}
+ * @param logins the passwords that only clients read, by the name of their test Secret
  */
-record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> secrets) {
+record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> secrets, Map<String, String> logins) {
     private static final Pattern SERVING_TYPE =
             Pattern.compile("(?i)route|gateway|ingress|proxy|service|cluster\\.|instance|server");
     private static final Pattern SERVING_KEY =
@@ -102,14 +104,32 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
     static DraftOmissions of(
             List<Yaml> objects, List<String> omitted, String namespace, Map<String, Map<String, String>> chartValues) {
         var secrets = new TreeMap<String, Map<String, String>>();
+        var kept = TestChanges.without(omitted, objects);
+        var readers = new NamespaceIndex<Yaml>();
+        kept.forEach(reader -> secretsReadBy(reader).distinct().forEach(name -> readers.add(name, reader, reader)));
+        var deployed = kept.stream()
+                .filter(object -> object.is("Secret", "kind"))
+                .map(secret -> secretKey(KubeObjects.name(secret), secret, namespace))
+                .collect(Collectors.toSet());
         for (var object : objects) {
             ProductionObjects.secretOf(object).ifPresent(name -> {
-                var entries = secrets.computeIfAbsent(secretKey(name, object, namespace), any -> new TreeMap<>());
-                entries.putAll(entries(object));
-                entries.putAll(chartValues.getOrDefault(name, Map.of()));
+                // If only the Secret or only its reader names a namespace, production applies both to that one. A
+                // testbed may not.
+                var keys = readers.get(name, object)
+                        .map(reader -> secretKey(name, reader, namespace))
+                        .filter(key -> !deployed.contains(key))
+                        .collect(Collectors.toCollection(HashSet::new));
+                if (keys.isEmpty() || chartValues.containsKey(name)) {
+                    keys.add(secretKey(name, object, namespace));
+                }
+                for (var key : keys) {
+                    var entries = secrets.computeIfAbsent(key, any -> new TreeMap<>());
+                    entries.putAll(entries(object));
+                    entries.putAll(chartValues.getOrDefault(name, Map.of()));
+                }
             });
         }
-        for (var user : TestChanges.without(omitted, objects)) {
+        for (var user : kept) {
             KubeObjects.specValues(user, "(?i)(?!configMap).*(secret|password|key).*")
                     .forEach(reference -> reference
                             .textAt("secretName")
@@ -118,7 +138,17 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
                             .ifPresent(entries -> usedKeys(reference)
                                     .forEach(key -> entries.putIfAbsent(key, ProductionObjects.TEST_VALUE))));
         }
-        return new DraftOmissions(omitted, secrets);
+        return new DraftOmissions(omitted, secrets, Map.of());
+    }
+
+    DraftOmissions withLogins(Map<String, String> passwords) {
+        return new DraftOmissions(omitted, secrets, passwords);
+    }
+
+    /** The texts in an object that may name a Secret. */
+    static Stream<String> secretsReadBy(Yaml object) {
+        return KubeObjects.specValues(object, "(?i).*secret.*")
+                .flatMap(value -> value.textAt().or(() -> value.textAt("name")).stream());
     }
 
     /** The key under {@code secrets} for a Secret in an object's namespace. */
@@ -178,9 +208,11 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
 
     /** The objects that would be deployed. */
     List<Yaml> appliedTo(List<Yaml> objects, String namespace) {
+        var all = new TreeMap<>(secrets);
+        logins.forEach((name, password) -> all.put(name, Map.of("password", password)));
         return Stream.concat(
                         TestChanges.without(omitted, objects).stream(),
-                        secrets.entrySet().stream()
+                        all.entrySet().stream()
                                 .map(secret -> Yaml.parse(
                                         "secrets", TestChanges.secret(secret.getKey(), namespace, secret.getValue()))))
                 .toList();
@@ -193,8 +225,13 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
         }
         if (!secrets.isEmpty()) {
             lines.add("secrets:  # guessed: the keys that the manifests show, with test values");
+        } else if (!logins.isEmpty()) {
+            lines.add("secrets:");
         }
         secrets.forEach((name, entries) -> lines.add("  " + YamlText.of(name) + ": " + YamlText.of(entries)));
+        logins.forEach((name, password) ->
+                lines.add("  " + YamlText.of(name) + ": " + YamlText.of(Map.of("password", password))
+                        + "  # for a client; the manifests have this login in plain text"));
         return lines;
     }
 }

@@ -40,6 +40,8 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
             "/ping",
             "etcd:2379",
             "/health",
+            "keycloak:8080",
+            "/realms/master",
             "vault:8200",
             "/v1/sys/health?standbyok=true");
 
@@ -72,7 +74,12 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
                         .orElseGet(() -> Containers.imageName(container)))
                 .flatMap(server -> target().stream().map(number -> OPEN_PATHS.get(server + ":" + number)))
                 .filter(Objects::nonNull)
-                .findFirst();
+                .findFirst()
+                .map(path -> variable("KC_HTTP_RELATIVE_PATH")
+                                .flatMap(Variable::text)
+                                .orElse("")
+                                .replaceFirst("/$", "")
+                        + path);
     }
 
     private Optional<Yaml> declaredProbe(String type) {
@@ -184,15 +191,23 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
                 .anyMatch(container -> container.scalarText().contains(text));
     }
 
+    /** Whether it is for probes and operators. It may answer while the port for users does not. */
+    boolean isForManagement() {
+        return named("management|mgmt|admin|actuator|health(z|check)?|probes?|status|readiness|liveness|internal|ops")
+                || variable("(.*_)?MANAGEMENT_(SERVER_)?PORT")
+                        .flatMap(Variable::text)
+                        .filter(target()::contains)
+                        .isPresent();
+    }
+
     /** Why the port is not for clients of any protocol. */
     Optional<String> exclusion() {
         var transport = port.textAt("protocol").orElse("TCP");
         if (!transport.equals("TCP")) {
             return Optional.of("clients do not support " + transport);
         }
-        var missing = port.textAt("targetPort").filter(name -> !name.matches("\\d+") && service.lacksPort(name));
-        if (missing.isPresent()) {
-            return Optional.of("its pods have no port named " + missing.get());
+        if (service.lacksTargetOf(port)) {
+            return Optional.of("its pods have no port named " + Backends.target(port));
         }
         if (named("gossip|memberlist")) {
             return Optional.of("it is for the pods' own traffic");

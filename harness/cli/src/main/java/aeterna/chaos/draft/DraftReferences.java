@@ -1,10 +1,12 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.NamespaceIndex;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.ProductionObjects;
+import aeterna.chaos.manifest.RemovedVersions;
 import aeterna.chaos.manifest.RouteRule;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.stackfile.TestChanges;
@@ -13,10 +15,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the deployed objects that refer to something that a draft omits or replaces, or that only production has. */
+/** Finds the deployed objects that refer to something that a draft omits or replaces, or that cannot start on a testbed as they are. */
 final class DraftReferences {
+    private static final Pattern DEVELOPMENT = Pattern.compile("\\s-dev\\b|_DEV_ROOT_TOKEN_ID=");
+
     private final List<Yaml> kept;
     private final NamespaceIndex<Yaml> omitted;
     private final Set<String> testSecrets;
@@ -52,6 +57,12 @@ final class DraftReferences {
             omittedTargets(object)
                     .forEach(target ->
                             sentences.add(title + " refers to " + KubeObjects.title(target) + ", which is omitted."));
+            RemovedVersions.of(object)
+                    .ifPresent(removal -> sentences.add(title + " cannot be deployed: " + removal + "."));
+            if (startsSealed(object)) {
+                sentences.add("the pods of " + title + " are not Ready until they are initialized and unsealed."
+                        + " See 'Pods that are not Ready' in docs/guides/deploying.md.");
+            }
             productionNeeds(object)
                     .forEach(need -> sentences.add(title + " needs " + need + ", which a testbed lacks."));
             if (!KubeObjects.isClusterScoped(object) && namespaces.add(KubeObjects.namespace(object))) {
@@ -89,6 +100,17 @@ final class DraftReferences {
         return reference.textAt("kind").orElse(implied).equalsIgnoreCase(kind);
     }
 
+    /** Vault and OpenBao, unless they run in development mode or their probe accepts that state. */
+    private static boolean startsSealed(Yaml object) {
+        return PodTemplates.containers(object).stream()
+                .filter(container -> Containers.imageName(container).matches("vault(-enterprise)?|openbao"))
+                .filter(container ->
+                        !DEVELOPMENT.matcher(Containers.settings(container)).find())
+                .flatMap(container -> ContainerProbe.of(container, "readinessProbe").stream())
+                .anyMatch(probe -> probe.command().matches("(?s).*(vault|bao) status[^|]*")
+                        || probe.path().matches("/v1/sys/health(?!.*uninitcode=2).*"));
+    }
+
     private static Stream<String> productionNeeds(Yaml object) {
         var logins = PodTemplates.spec(object).stream()
                 .flatMap(PodTemplates::allContainers)
@@ -104,8 +126,7 @@ final class DraftReferences {
     }
 
     private boolean readsTestSecret(Yaml object) {
-        return KubeObjects.specValues(object, "(?i).*secret.*")
-                .flatMap(value -> value.textAt().or(() -> value.textAt("name")).stream())
+        return DraftOmissions.secretsReadBy(object)
                 .anyMatch(name -> testSecrets.contains(DraftOmissions.secretKey(name, object, namespace)));
     }
 }

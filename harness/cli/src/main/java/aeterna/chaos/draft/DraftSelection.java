@@ -236,6 +236,7 @@ final class DraftSelection {
                         .thenComparing(port -> drafts.get(port).match().rank() > PortMatch.STORE_NAME.rank())
                         .thenComparing(port -> !routes.leadTo(port))
                         .thenComparing(port -> drafts.get(port).match().rank())
+                        .thenComparing(DraftPort::isForManagement)
                         .thenComparing(
                                 port -> protocols.indexOf(drafts.get(port).protocol()))
                         .thenComparing(port -> port.probe("httpGet").isEmpty()));
@@ -246,9 +247,9 @@ final class DraftSelection {
         var draft = drafts.get(port);
         var reason = exclusion.apply(port).or(() -> readOnly(service, draft)).or(() -> duplicate(port));
         if (reason.isEmpty()) {
-            podsOf(service).forEach(pods -> ManifestIndex.append(chosen, pods, port));
+            podsOf(port.service()).forEach(pods -> ManifestIndex.append(chosen, pods, port));
             var client = routes.through(port, draft)
-                    .orElse(new DraftedClient(routes.withRoutedPath(port, draft), service, Optional.empty()));
+                    .orElse(new DraftedClient(routes.withRoutedPath(port, draft), port.service(), Optional.empty()));
             clients.add(obstacle(client, client.entrance().map(Entrance::port).orElse(port))
                     .map(client::blockedBy)
                     .orElse(client));

@@ -17,12 +17,19 @@ final class DraftService {
     private DraftEnvironment environment;
 
     DraftService(Yaml object, ManifestIndex manifests) {
+        // The settings of the pods that an operator creates are unknown.
+        this(
+                object,
+                manifests,
+                manifests.selectedByService(object).stream()
+                        .filter(one -> !one.isJob() && manifests.isDeclared(one.object()))
+                        .toList());
+    }
+
+    private DraftService(Yaml object, ManifestIndex manifests, List<PodController> pods) {
         this.object = object;
         this.manifests = manifests;
-        // The settings of the pods that an operator creates are unknown.
-        pods = manifests.behind(object).stream()
-                .filter(one -> !one.isJob() && manifests.isDeclared(one.object()))
-                .toList();
+        this.pods = pods;
     }
 
     Yaml object() {
@@ -75,7 +82,21 @@ final class DraftService {
                 .filter(port -> port.numberAt("port")
                         .filter(number -> number > 0 && number <= 65_535)
                         .isPresent())
-                .map(port -> new DraftPort(this, port))
+                .map(port -> new DraftPort(narrowedTo(port), port))
+                .toList();
+    }
+
+    /** This Service with only the pods that get the port's requests. A port without any keeps them all, to explain its exclusion. */
+    private DraftService narrowedTo(Yaml port) {
+        var endpoints = endpoints(port);
+        return endpoints.isEmpty() || endpoints.size() == pods.size()
+                ? this
+                : new DraftService(object, manifests, endpoints);
+    }
+
+    private List<PodController> endpoints(Yaml port) {
+        return pods.stream()
+                .filter(one -> Backends.isEndpoint(manifests, one, port))
                 .toList();
     }
 
@@ -94,10 +115,9 @@ final class DraftService {
         return pods.stream().flatMap(one -> one.containers().stream()).toList();
     }
 
-    /** Whether its pods are known, and none of their containers or sidecars has a port of that name. */
-    boolean lacksPort(String name) {
-        return !pods.isEmpty()
-                && pods.stream().flatMap(one -> Backends.ports(one).stream()).noneMatch(port -> port.is(name, "name"));
+    /** Whether its pods are known, and all lack the port's named target. */
+    boolean lacksTargetOf(Yaml port) {
+        return !pods.isEmpty() && endpoints(port).isEmpty();
     }
 
     /** Whether its selector or its name marks it as the Service for writes. */

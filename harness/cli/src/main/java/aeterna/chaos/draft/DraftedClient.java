@@ -92,6 +92,15 @@ record DraftedClient(
                         .isPresent();
     }
 
+    /** Whether only a label decides which pod gets its requests. */
+    boolean reachesUnreadyLeader() {
+        return entrance.isEmpty()
+                && service.filter(one -> one.publishesUnready()
+                                && one.replicas() > 1
+                                && one.leaderLabel().isPresent())
+                        .isPresent();
+    }
+
     /** Whether it only reads the metrics of its pods. */
     boolean pollsMetrics() {
         return draft.protocol().name().matches("https?")

@@ -1,6 +1,7 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientProtocol;
+import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.manifest.RouteRule;
@@ -26,7 +27,9 @@ final class ManifestIndex extends ManifestModel {
     private final Set<String> routed = new HashSet<>();
     private final Set<String> calledByApiServer = new HashSet<>();
     private final Map<String, DraftService> services = new LinkedHashMap<>();
+    private final Set<String> readSecrets = new HashSet<>();
     private final boolean hasOperators;
+    private Map<String, Variable> passwords;
 
     private ManifestIndex(String namespace, List<Yaml> objects, List<ClientProtocol> protocols) {
         super(objects);
@@ -55,6 +58,7 @@ final class ManifestIndex extends ManifestModel {
 
     private void add(Yaml object) {
         RouteRule.services(object).forEach(routed::add);
+        DraftOmissions.secretsReadBy(object).forEach(readSecrets::add);
         object.listAt("webhooks")
                 .forEach(hook -> hook.textAt("clientConfig", "service", "name").ifPresent(calledByApiServer::add));
         switch (KubeObjects.kind(object)) {
@@ -105,6 +109,27 @@ final class ManifestIndex extends ManifestModel {
     /** The cert-manager Certificate that creates the Secret. */
     Optional<Yaml> certificate(String secret) {
         return Optional.ofNullable(certificates.get(secret));
+    }
+
+    /** Whether a Secret of that name exists, or an object expects one. */
+    boolean isMentioned(String secret) {
+        return readSecrets.contains(secret) || object("Secret", secret).isPresent();
+    }
+
+    /** The first key of a Secret that is named like a password, and has this value. */
+    Optional<Variable> holding(String password) {
+        if (passwords == null) {
+            passwords = new HashMap<>();
+            ofKind("Secret").stream()
+                    .map(KubeObjects::name)
+                    .forEach(secret -> data("Secret", secret).forEach((key, text) -> {
+                        if (DraftEnvironment.PASSWORD.matcher(key).matches()) {
+                            passwords.putIfAbsent(
+                                    text, new Variable(Optional.of(secret), Optional.empty(), key, Optional.of(text)));
+                        }
+                    }));
+        }
+        return Optional.ofNullable(passwords.get(password));
     }
 
     /** The entries of a Secret or a ConfigMap; none if the manifests lack it. */

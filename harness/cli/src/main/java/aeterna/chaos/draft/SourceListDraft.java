@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -90,26 +91,33 @@ public record SourceListDraft(
         var namespace = StackDraft.namespaceOf(new CustomManifests(TestChanges.without(omitted, application)))
                 .orElse(name);
         var omissions = DraftOmissions.of(objects, omitted, namespace, inputs.secrets());
-        var deploy = new StringJoiner("\n", "\n", "");
-        entries.forEach(entry -> deploy.add("  - " + entry));
-        if (!inputs.variables().isEmpty()) {
-            deploy.add("# Check before running: the values under 'variables' are guessed.");
-        }
-        omissions.lines().forEach(deploy::add);
         var created = rendered.stream()
                 .map(source -> source.step().namespace().orElse(name))
                 .collect(Collectors.toSet());
-        new DraftReferences(objects, omissions, namespace)
-                .sentences(created)
-                .forEach(sentence -> deploy.add(StackDraft.CHECK + StringUtils.normalizeSpace(sentence)));
-        return new StackDraft(
-                                name,
-                                Optional.of(deploy.toString()),
-                                new CustomManifests(omissions.appliedTo(application, namespace)),
-                                platform,
-                                timers)
-                        .verifiedText(directory, schema, programs)
-                + skipped(rendered);
+        var checks = new DraftReferences(objects, omissions, namespace).sentences(created);
+        Function<Map<String, String>, StackDraft> withLogins = logins -> {
+            var changes = omissions.withLogins(logins);
+            var deploy = new StringJoiner("\n", "\n", "");
+            entries.forEach(entry -> deploy.add("  - " + entry));
+            if (!inputs.variables().isEmpty()) {
+                deploy.add("# Check before running: the values under 'variables' are guessed.");
+            }
+            changes.lines().forEach(deploy::add);
+            checks.forEach(sentence -> deploy.add(StackDraft.CHECK + StringUtils.normalizeSpace(sentence)));
+            return new StackDraft(
+                    name,
+                    Optional.of(deploy.toString()),
+                    new CustomManifests(changes.appliedTo(application, namespace)),
+                    platform,
+                    timers);
+        };
+        var logins = DraftLogins.in(ManifestIndex.byNamespace(omissions.appliedTo(application, namespace), namespace)
+                .get(namespace));
+        // A password is copied only if a client uses it.
+        if (!logins.isEmpty()) {
+            logins.keySet().retainAll(withLogins.apply(logins).secretsOfClients());
+        }
+        return withLogins.apply(logins).verifiedText(directory, schema, programs) + skipped(rendered);
     }
 
     private List<String> entries(Programs programs, GitOps.TestInputs inputs) {
@@ -192,9 +200,13 @@ public record SourceListDraft(
         return SourceFormat.of(path) + ": " + YamlText.of(StackDraft.relative(path, directory));
     }
 
-    /** The name of a directory, or of a packaged chart without its version. */
+    /** The name of a chart, without its version, or else of a directory. */
     public static String baseName(Path path) {
-        return String.valueOf(path.getFileName()).replaceFirst("(-v?\\d.*)?\\.tgz$", "");
+        return Optional.of(path.resolve(SourceFormat.CHART))
+                .filter(Files::isRegularFile)
+                .flatMap(chart -> Yaml.readAll(chart).stream().findFirst())
+                .flatMap(chart -> chart.textAt("name"))
+                .orElse(String.valueOf(path.getFileName()).replaceFirst("(-v?\\d.*)?\\.tgz$", ""));
     }
 
     /** An operator or an ingress controller. Its namespace is not the stack's. */

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -112,6 +113,13 @@ public record StackDraft(
      */
     public String text() {
         return text(true);
+    }
+
+    /** The Secrets with the logins of the enabled clients. */
+    Set<String> secretsOfClients() {
+        return Yaml.parse("the generated file", text()).get("clients").children().stream()
+                .flatMap(client -> client.textAt("secret").stream())
+                .collect(Collectors.toSet());
     }
 
     private String text(boolean withOperators) {
@@ -271,6 +279,10 @@ public record StackDraft(
             if (!disabled && drafted.reachesUnreadyPods()) {
                 lines.add(
                         "  # Expect BROKEN: this Service also routes to pods that are not Ready, so requests fail while any pod is down.");
+            }
+            if (!disabled && drafted.reachesUnreadyLeader()) {
+                lines.add(
+                        "  # This Service ignores readiness, so a leader that hangs gets requests until it loses its label.");
             }
             client.lines(name).forEach(line -> lines.add((disabled ? "  # " : "  ") + line));
             if (!disabled) {

@@ -96,4 +96,18 @@ class InitCommandTest {
                 .hasMessageContaining("only to a Helm chart");
         assertThat(stack).doesNotExist();
     }
+
+    @Test
+    void aStackIsNamedAfterItsChart() throws IOException {
+        var chart = Files.createDirectory(folder.resolve("chart"));
+        Files.writeString(chart.resolve("Chart.yaml"), "name: vault");
+        var stack = folder.resolve("stack.yaml");
+
+        init(
+                new FakePrograms().installed("helm").prints("helm template vault", WEB),
+                chart.toString(),
+                "--output=" + stack);
+
+        assertThat(StackFile.read(stack).name()).isEqualTo("vault");
+    }
 }

@@ -162,9 +162,18 @@ public record AmqpProtocol() implements ClientProtocol {
         var user = "RABBITMQ_(DEFAULT_USER|USERNAME)";
         var password = "RABBITMQ_(DEFAULT_PASS|PASSWORD)";
         if (port.variable(user, password).isEmpty()) {
-            return port.configured(Pattern.compile("^\\s*default_pass\\s*=")).isPresent()
-                    ? TcpGreeting.AMQP.draft(port.address(), TcpGreeting.NO_SECRET)
-                    : draft;
+            return configured(port, "default_pass")
+                    .map(word -> port.valueOf(word)
+                            .filter(Variable::stored)
+                            .map(stored -> draft.withPassword(stored, true)
+                                    .with(
+                                            "username",
+                                            configured(port, "default_user")
+                                                    .flatMap(port::valueOf)
+                                                    .flatMap(Variable::text)
+                                                    .orElse("guest")))
+                            .orElseGet(() -> TcpGreeting.AMQP.draft(port.address(), TcpGreeting.NO_SECRET)))
+                    .orElse(draft);
         }
         var defaultUser = port.variable("RABBITMQ_PASSWORD").isPresent() ? "user" : "guest";
         return DraftLogin.ofRoot(port, user, password)
@@ -174,5 +183,11 @@ public record AmqpProtocol() implements ClientProtocol {
                                 .with("username", defaultUser)
                                 .guessed("the image's default user"))
                 .orElseGet(() -> TcpGreeting.AMQP.draft(port.address(), TcpGreeting.NO_SECRET));
+    }
+
+    /** A setting in {@code rabbitmq.conf}. */
+    private static Optional<String> configured(ServicePort port, String setting) {
+        return port.configured(Pattern.compile("^\\s*" + setting + "\\s*=\\s*[\"']?([^\\s\"']*)"))
+                .map(found -> found.group(1));
     }
 }
