@@ -161,6 +161,8 @@ true:
       Deployment/vault-agent-injector: nothing is written, and Kubernetes adds 300 s
     timeout-over-period:
       Deployment/vault-agent-injector: it waits 5 s and would ask every 2 s
+    serves-unready:
+      Service/vault-active: a leader that hangs cannot remove its own label, and stays in the Service although its probe fails
 false:
   vault:
     liveness-asks-readiness:

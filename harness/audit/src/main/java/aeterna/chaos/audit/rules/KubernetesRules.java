@@ -85,6 +85,7 @@ public final class KubernetesRules {
                 TerminationRules.MISSING_PRE_STOP_DELAY,
                 TerminationRules.PRE_STOP_NEEDS_SHELL,
                 TerminationRules.PRE_STOP_EXCEEDS_GRACE_PERIOD,
+                TerminationRules.SHUTDOWN_EXCEEDS_GRACE_PERIOD,
                 TerminationRules.ZERO_GRACE_PERIOD,
                 SidecarRules.SIDECAR_STOPS_FIRST,
                 // Rollouts
@@ -109,6 +110,7 @@ public final class KubernetesRules {
                 SelectorRules.SELECTS_NOTHING,
                 ServiceRules.NO_SUCH_PORT,
                 SelectorRules.SERVICE_SELECTS_JOBS,
+                SelectorRules.VERSION_IN_SELECTOR,
                 ServiceRules.LOCAL_TRAFFIC_POLICY,
                 ServiceRules.PUBLISHES_NOT_READY_ADDRESSES,
                 ServiceRules.MISSING_HEADLESS_SERVICE,

@@ -67,7 +67,7 @@ public final class SinglePodRules {
                 && PodClaims.sharedOfOneNode(manifests, pods).isEmpty()
                 && pods.autoscalers().isEmpty()) {
             Backends.services(manifests, pods).stream()
-                    .filter(service -> manifests.selected(service).stream()
+                    .filter(service -> manifests.behind(service).stream()
                             .noneMatch(other -> other.isLongRunning()
                                     && other.replicas() > 0
                                     && !other.object().equals(pods.object())))

@@ -8,16 +8,19 @@ import aeterna.chaos.audit.kubernetes.admission.AdmissionWebhook;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.ContainerProbe;
+import aeterna.chaos.manifest.ContainerVariable;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.StorePods;
 import aeterna.chaos.yaml.Yaml;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The rules for probes that restart containers. */
 public final class LivenessRules {
     private LivenessRules() {}
 
-    /** A liveness probe that requests a readiness endpoint. */
+    /** A liveness probe that requests a readiness endpoint, or another one that may check dependencies. */
     public static final Rule LIVENESS_ON_READINESS_ENDPOINT = new Rule(
             "liveness-asks-readiness",
             Severity.WARNING,
@@ -29,17 +32,52 @@ public final class LivenessRules {
 
     private static final Pattern READY = Pattern.compile("(?i).*\\b(ready|readyz|readiness)\\b.*");
 
+    /** Spring Boot and Quarkus add a check for each database and broker to these. */
+    private static final Pattern ALL_CHECKS = Pattern.compile(".*/(actuator|management|q)/health/?(\\?.*)?");
+
+    private static final Pattern PROCESS_ONLY =
+            Pattern.compile("(?i).*(\\b(a?live(z|ness)?|ping|version|metrics)\\b.*|\\.\\w+)|/?");
+
+    private static final Pattern DEPENDENCY = Pattern.compile(
+            "(?i)(.*_)?(DB|DATABASE|DATASOURCE|PG|POSTGRES(QL)?|MYSQL|MARIADB|MONGO(DB)?|REDIS|VALKEY|RABBITMQ|AMQP|KAFKA|ELASTICSEARCH)"
+                    + "(_.*)?_?(HOST(NAME)?|UR[LI]|DSN|ADDR(ESS)?|SERVER|BROKER)S?");
+
     private static void livenessOnReadinessEndpoint(PodController pods, Manifests manifests, Findings findings) {
-        ContainerProbe.all(pods, "livenessProbe")
-                .filter(probe -> READY.matcher(probe.path()).matches())
-                .forEach(probe -> findings
-                        // The readiness of an admission webhook usually depends only on its own server.
-                        .atMost(Severity.INFO, AdmissionWebhook.isServedBy(pods, manifests))
-                        .at(
-                                probe.written(),
-                                pods.id(),
-                                "container " + Backends.name(probe.container()) + " is restarted when " + probe.path()
-                                        + " fails"));
+        for (var probe : ContainerProbe.all(pods, "livenessProbe").toList()) {
+            var what =
+                    "container " + Backends.name(probe.container()) + " is restarted when " + probe.path() + " fails";
+            if (READY.matcher(probe.path()).matches()) {
+                // The readiness of an admission webhook usually depends only on its own server.
+                findings.atMost(Severity.INFO, AdmissionWebhook.isServedBy(pods, manifests))
+                        .at(probe.written(), pods.id(), what);
+            } else if (ALL_CHECKS.matcher(probe.path()).matches()) {
+                findings.atMost(Severity.INFO, dependency(probe, pods).isEmpty())
+                        .advising("Use /actuator/health/liveness in Spring Boot, or /q/health/live in Quarkus.", true)
+                        .at(probe.written(), pods.id(), what + ", which includes its dependencies by default");
+            } else if (asksAsReadiness(probe)) {
+                dependency(probe, pods)
+                        .ifPresent(variable -> findings.unless(
+                                        Optional.of("the path may not check the server in " + variable))
+                                .at(probe.written(), pods.id(), what + ", which also decides its readiness"));
+            }
+        }
+    }
+
+    private static boolean asksAsReadiness(ContainerProbe liveness) {
+        return !PROCESS_ONLY.matcher(liveness.path()).matches()
+                && ContainerProbe.of(liveness.container(), "readinessProbe")
+                        .filter(liveness::asksAs)
+                        .isPresent();
+    }
+
+    /** A variable with the address of a store that the container uses. A store's own variables name itself or its peers. */
+    private static Optional<String> dependency(ContainerProbe probe, PodController pods) {
+        return pods.config().variables(probe.container()).stream()
+                .filter(variable -> variable.value().filter(Yaml::isEmpty).isEmpty())
+                .map(ContainerVariable::name)
+                .filter(DEPENDENCY.asMatchPredicate())
+                .findFirst()
+                .filter(any -> DataStore.of(probe.container()).isEmpty());
     }
 
     /** A liveness probe that makes the same check as the readiness probe and fails no later. */

@@ -113,13 +113,25 @@ public final class ReadinessRules {
                 .toList();
         for (var container : Backends.containers(services, pods)) {
             ContainerProbe.of(container, "readinessProbe")
-                    .filter(probe -> probe.secondsToFail() > MINUTE)
+                    .filter(probe -> secondsInService(probe, pods) > MINUTE)
                     .ifPresent(probe -> findings.at(
                             probe.written(),
                             pods.id(),
                             "container " + Backends.name(container) + " stays in the Service for up to "
-                                    + probe.secondsToFail() + " s after it stops responding"));
+                                    + secondsInService(probe, pods) + " s after it stops responding"));
         }
+    }
+
+    /** A liveness probe that notices the hang ends it too, once the grace period is over. A port or a command may not notice it. */
+    private static int secondsInService(ContainerProbe readiness, PodController pods) {
+        return ContainerProbe.of(readiness.container(), "livenessProbe")
+                .filter(liveness -> liveness.written().has("httpGet") || liveness.asksAs(readiness))
+                .map(liveness -> liveness.secondsToFail()
+                        + liveness.written()
+                                .numberAt("terminationGracePeriodSeconds")
+                                .orElse(pods.gracePeriod()))
+                .filter(seconds -> seconds < readiness.secondsToFail())
+                .orElse(readiness.secondsToFail());
     }
 
     /** A probe whose timeout is longer than its period. */

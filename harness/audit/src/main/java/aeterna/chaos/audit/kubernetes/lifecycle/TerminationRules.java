@@ -157,30 +157,74 @@ public final class TerminationRules {
             "RollingUpdateScenario",
             WorkloadCheck.of(TerminationRules::preStopExceedsGracePeriod));
 
-    private static final Pattern BRANCH = Pattern.compile("\\b(if|while|until|for|case)\\b|\\|\\|");
-    private static final Pattern SLEEP = Pattern.compile("\\bsleep (\\d{1,6})\\b");
+    private static final Pattern SLEEP = Pattern.compile("\\bsleep (\\d{1,6})(m?)s?\\b");
+
+    /** A command that tells the container's process to stop. */
+    private static final Pattern STOPS = Pattern.compile("(?i)\\b(p?kill(all)?|quit|stop|shutdown)\\b");
+
+    /** What may precede a sleep that certainly runs, and that certainly comes before the shutdown. */
+    private static final Pattern NO_EFFECT =
+            Pattern.compile("(?:\\S*sh(?: -\\w++)++\\s++)?(?:echo[^;&|>\\n]*+(?:;|&&|\\n)\\s*+)*+[\\w/]*+");
 
     private static void preStopExceedsGracePeriod(PodController pods, Manifests manifests, Findings findings) {
         var limit = pods.gracePeriod();
         for (var container : pods.containers()) {
-            var sleep = sleepSeconds(container);
+            var sleep = delaySeconds(container);
             container
                     .at("lifecycle", "preStop")
                     .filter(hook -> limit > 0 && sleep >= limit)
                     .ifPresent(hook -> findings
-                            // A sidecar may sleep in order to outlive the application, and a script may not reach its
-                            // sleep.
+                            // A sidecar may sleep in order to outlive the application.
+                            .atMost(Severity.WARNING, pods.containers().size() > 1)
+                            // A script may start the shutdown, or never reach its sleep.
                             .atMost(
                                     Severity.WARNING,
-                                    pods.containers().size() > 1
-                                            || BRANCH.matcher(command(container))
-                                                    .find())
+                                    !NO_EFFECT.matcher(beforeSleep(container)).matches())
                             .at(
                                     hook,
                                     pods.id(),
                                     "the preStop hook of container " + Backends.name(container) + " sleeps " + sleep
                                             + " s, and the grace period is " + limit + " s",
                                     "spec: {template: {spec: {terminationGracePeriodSeconds: " + (sleep + 30) + "}}}"));
+        }
+    }
+
+    /** How long the hook delays the shutdown. One that first stops the process does not, and ends with it. */
+    private static int delaySeconds(Yaml container) {
+        var commands = beforeSleep(container).replaceAll("\\b(echo|touch)\\b[^;&|\\n]*", "");
+        return STOPS.matcher(commands).find() ? 0 : sleepSeconds(container);
+    }
+
+    private static String beforeSleep(Yaml container) {
+        var command = command(container);
+        var sleep = SLEEP.matcher(command);
+        return sleep.find() ? command.substring(0, sleep.start()) : "";
+    }
+
+    /** A shutdown that the application's own settings allow to last longer than the termination grace period. */
+    public static final Rule SHUTDOWN_EXCEEDS_GRACE_PERIOD = new Rule(
+            "shutdown-cut-short",
+            Severity.WARNING,
+            "The container is killed before its own shutdown timeout ends, so the longest requests and jobs fail in every rollout.",
+            "Set terminationGracePeriodSeconds to the preStop sleep plus the shutdown timeout plus a few seconds.",
+            "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination",
+            "RollingUpdateScenario",
+            WorkloadCheck.of(TerminationRules::shutdownExceedsGracePeriod));
+
+    private static void shutdownExceedsGracePeriod(PodController pods, Manifests manifests, Findings findings) {
+        var limit = pods.gracePeriod();
+        for (var container : pods.containers()) {
+            var delay = delaySeconds(container);
+            ShutdownTimeout.of(container, pods)
+                    // Other rules report a grace period that leaves no time at all.
+                    .filter(timeout -> delay < limit && delay + timeout.seconds() > limit)
+                    .ifPresent(timeout -> findings.at(
+                            timeout.place(),
+                            pods.id(),
+                            timeout.setting() + " gives container " + Backends.name(container) + " " + timeout.seconds()
+                                    + " s to shut down, and the grace period leaves " + (limit - delay) + " s",
+                            "spec: {template: {spec: {terminationGracePeriodSeconds: " + (delay + timeout.seconds() + 5)
+                                    + "}}}"));
         }
     }
 
@@ -196,7 +240,9 @@ public final class TerminationRules {
         var command = SLEEP.matcher(command(container));
         return container
                 .numberAt("lifecycle", "preStop", "sleep", "seconds")
-                .orElseGet(() -> command.find() ? Integer.parseInt(command.group(1)) : 0);
+                .orElseGet(() -> command.find()
+                        ? Integer.parseInt(command.group(1)) * (command.group(2).isEmpty() ? 1 : 60)
+                        : 0);
     }
 
     /** The command of a container's preStop hook, as one line. */

@@ -11,9 +11,12 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.yaml.Yaml;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -125,5 +128,70 @@ public final class SelectorRules {
                                 service.atOrSelf("spec", "selector"),
                                 KubeObjects.id(service),
                                 "the selector also matches the pods of " + job.id()));
+    }
+
+    /** A workload or a Service that selects its pods by a label that changes with each release. */
+    public static final Rule VERSION_IN_SELECTOR = new Rule(
+            "version-in-selector",
+            Severity.WARNING,
+            "The API server rejects a release that changes a workload's selector. A Service with the new version selects no running pod.",
+            "Keep the version in the pods' labels, and remove it from the selectors. That needs a new workload, once.",
+            "https://helm.sh/docs/chart_best_practices/pods/#podtemplates-should-declare-selectors",
+            SelectorRules::versionInSelector);
+
+    private static final Pattern VERSION_LABEL = Pattern.compile("(?i)(.*/)?(chart|(app|chart)?[-_.]?version)");
+
+    /** A value such as {@code v1} names a variant that stays, as in Istio. */
+    private static final Pattern RELEASE = Pattern.compile("\\d++(\\.\\d++)++|\\b(?=\\d*+[a-f])[0-9a-f]{7,40}$");
+
+    private static void versionInSelector(Manifests manifests, Findings findings) {
+        for (var pods : manifests.podControllers()) {
+            if (pods.kind().matches("Deployment|StatefulSet|DaemonSet") && manifests.isDeclared(pods.object())) {
+                pods.object().at("spec", "selector", "matchLabels").ifPresent(labels -> {
+                    var keys = versionKeys(labels, pods);
+                    if (!keys.isEmpty()) {
+                        findings.of(pods)
+                                .at(
+                                        labels.get(keys.get(0)),
+                                        pods.id(),
+                                        "the selector has " + String.join(" and ", keys)
+                                                + ", which the next release cannot change");
+                    }
+                });
+            }
+        }
+        manifests.ofKind("Service").forEach(service -> serviceSelectsVersion(service, manifests, findings));
+    }
+
+    private static void serviceSelectsVersion(Yaml service, Manifests manifests, Findings findings) {
+        var selector = service.atOrSelf("spec", "selector");
+        var behind = manifests.behind(service);
+        var keys = behind.isEmpty() ? List.<String>of() : versionKeys(selector, behind.get(0));
+        var others = new HashMap<>(selector.textsAt());
+        others.keySet().removeAll(keys);
+        // With the pods of another version beside them, the label is the switch of a blue-green release.
+        if (!keys.isEmpty()
+                && manifests.selected(service, Selector.ofLabels(others)).stream()
+                        .map(pods -> pods.labels().get(keys.get(0)))
+                        .allMatch(version -> version == null || selector.is(version, keys.get(0)))) {
+            findings.of(behind.get(0))
+                    .at(
+                            selector.get(keys.get(0)),
+                            KubeObjects.id(service),
+                            "the selector has " + String.join(" and ", keys)
+                                    + ", so the next release drops all running pods at once");
+        }
+    }
+
+    /** A workload that is named after its version is replaced by the next release, and never changed. */
+    private static List<String> versionKeys(Yaml labels, PodController pods) {
+        return labels.textsAt().entrySet().stream()
+                .filter(label -> VERSION_LABEL.matcher(label.getKey()).matches()
+                        && RELEASE.matcher(label.getValue())
+                                .results()
+                                .anyMatch(version ->
+                                        !pods.name().replace('-', '.').contains(version.group())))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

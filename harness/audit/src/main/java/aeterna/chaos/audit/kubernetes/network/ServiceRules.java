@@ -77,9 +77,8 @@ public final class ServiceRules {
             Rule.forKind("Service", ServiceRules::localTrafficPolicy));
 
     private static void localTrafficPolicy(Yaml service, Manifests manifests, Findings findings) {
-        var selected = manifests.selected(service);
-        if (Backends.hasPods(service)
-                && !selected.isEmpty()
+        var selected = manifests.behind(service);
+        if (!selected.isEmpty()
                 && selected.stream()
                         .noneMatch(pods -> pods.kind().equals("DaemonSet") || Placement.isBesideTheStack(pods))) {
             localPolicy(service)
@@ -113,16 +112,18 @@ public final class ServiceRules {
                 .filter(Yaml::isTrue)
                 .filter(unready -> !Backends.isHeadless(service)
                         && !Backends.isForOnePod(service)
-                        // A selector on a role label already picks the right pods.
-                        && !manifests.selected(service).isEmpty())
-                .ifPresent(unready -> findings.at(
-                        unready,
-                        KubeObjects.id(service),
-                        "the Service ignores the readiness of its pods",
-                        Optional.of(Remedies.ofSpec(Remedies.ONLY_READY_PODS))
-                                // Voters may need this Service to find each other before they are ready.
-                                .filter(patch -> manifests.selected(service).stream()
-                                        .allMatch(pods -> pods.quorum().isEmpty()))));
+                        && !manifests.behind(service).isEmpty())
+                // A role label usually picks the right pods, but one that hangs cannot remove its label.
+                .ifPresent(unready -> findings.atMost(
+                                Severity.INFO, manifests.selected(service).isEmpty())
+                        .at(
+                                unready,
+                                KubeObjects.id(service),
+                                "the Service ignores the readiness of its pods",
+                                Optional.of(Remedies.ofSpec(Remedies.ONLY_READY_PODS))
+                                        // Voters may need this Service to find each other before they are ready.
+                                        .filter(patch -> manifests.behind(service).stream()
+                                                .allMatch(pods -> pods.quorum().isEmpty()))));
     }
 
     /** A StatefulSet whose serviceName is not a headless Service. */

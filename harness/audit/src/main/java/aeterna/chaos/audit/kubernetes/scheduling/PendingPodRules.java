@@ -63,6 +63,9 @@ public final class PendingPodRules {
                 && left < pods.replicas()) {
             findings.counting(pods)
                     .onTopology(true)
+                    .advising(
+                            "Make the anti-affinity a preference, or keep enough nodes in the other zones for all pods.",
+                            Placement.constraints(pods).noneMatch(Placement::isHard))
                     .at(
                             pods.pod()
                                     .at("topologySpreadConstraints")
