@@ -5,6 +5,7 @@ import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.LocalBuilds;
 import aeterna.chaos.custom.plan.CustomFaults;
+import aeterna.chaos.custom.plan.DeclaredLogins;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.image.ImageMode;
@@ -82,7 +83,9 @@ final class FaultListing {
         var topology = topology(OwnStack.profile(file));
         var images = cliContext.images(ImageMode.AUTO);
         var builds = new LocalBuilds(images, ImageMode.AUTO, Stacks.localBuilds(cliContext.home()));
-        var faults = new CustomFaults(file, CustomManifests.of(file, cliContext.programs(), builds), false);
+        var manifests = CustomManifests.of(file, cliContext.programs(), builds);
+        DeclaredLogins.require(file, manifests);
+        var faults = new CustomFaults(file, manifests, false);
         if (file.source().isEmpty()) {
             out.println("# The faults for single workloads, such as kill-pod-abruptly[NAME], depend on the cluster."
                     + " Add --context to list them.");

@@ -8,12 +8,17 @@ import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ContextOption;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.ImageSources;
+import aeterna.chaos.custom.deploy.LocalBuilds;
 import aeterna.chaos.extension.Descriptor;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.format.Nearest;
+import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.results.Shard;
+import aeterna.chaos.session.Stacks;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.ExperimentsFile;
 import aeterna.chaos.stackfile.StackFile;
@@ -31,12 +36,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the scenarios, the faults, or the upstream images. */
-@Command(
-        name = "list",
-        description = "List the scenarios, faults, promises, protocols, or the upstream images of a stack.")
+/** Lists the scenarios, the faults, or the images. */
+@Command(name = "list", description = "List the scenarios, faults, promises, protocols, or the images of a stack.")
 @Example(does = "List the experiments that a run of your stack selects", with = "--stack stack.yaml")
 @Example(does = "List every fault that your stack can be tested with", with = "faults --stack stack.yaml")
+@Example(does = "See where the images of your stack come from", with = "images --stack stack.yaml")
 @Example(does = "List the scenarios of the built-in stack")
 final class ListCommand implements Runnable {
     private final CliContext cliContext;
@@ -48,6 +52,7 @@ final class ListCommand implements Runnable {
         FAULTS,
         PROMISES,
         PROTOCOLS,
+        IMAGES,
         FLAVORS;
 
         static Listing of(String word) {
@@ -56,18 +61,21 @@ final class ListCommand implements Runnable {
                 case "faults" -> FAULTS;
                 case "promises" -> PROMISES;
                 case "protocols" -> PROTOCOLS;
+                case "images" -> IMAGES;
                 case "flavors", "flavours" -> FLAVORS;
                 default ->
                     throw new Problem(
                             "cannot list '" + word + "'",
-                            Nearest.remedy(word, List.of("scenarios", "faults", "promises", "protocols", "flavors")));
+                            Nearest.remedy(
+                                    word,
+                                    List.of("scenarios", "faults", "promises", "protocols", "images", "flavors")));
             };
         }
     }
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "scenarios|faults|promises|protocols|flavors",
+            paramLabel = "scenarios|faults|promises|protocols|images|flavors",
             description = "What to list (default: scenarios).")
     private String word = "scenarios";
 
@@ -123,6 +131,15 @@ final class ListCommand implements Runnable {
             }
             return;
         }
+        if (listing == Listing.IMAGES) {
+            if (own == null || part.isPresent() || context.isGiven()) {
+                throw new Problem(
+                        "the list of images needs --stack, and takes neither --shard nor --context",
+                        "For the built-in stack, run ./chaos images --list.");
+            }
+            images(StackFile.read(own, Optional.ofNullable(experiments).map(ExperimentsFile::read)));
+            return;
+        }
         if (experiments != null && (part.isPresent() || context.isGiven() || listing == Listing.FLAVORS)) {
             throw new Problem(
                     "--experiments cannot be combined with --shard, --context or flavors", "Omit one of them.");
@@ -132,7 +149,9 @@ final class ListCommand implements Runnable {
             return;
         }
         if (listing == Listing.FLAVORS && (own != null || context.isGiven())) {
-            throw new Problem("only the built-in stack has flavors", "Omit --stack and --context.");
+            throw new Problem(
+                    "only the built-in stack has flavors",
+                    "Omit --stack and --context, or run ./chaos list images --stack FILE.");
         }
         var faults = new FaultListing(cliContext);
         if (context.isGiven()) {
@@ -212,6 +231,25 @@ final class ListCommand implements Runnable {
             out.println("shard " + new Shard(index, part.count()) + ": " + experiments.size() + " of "
                     + usually.size() + " experiments, " + DurationText.of(total)
                     + (index == part.index() ? " (listed above)" : ""));
+        }
+    }
+
+    private void images(StackFile file) {
+        var builds = new LocalBuilds(
+                cliContext.images(ImageMode.AUTO), ImageMode.AUTO, Stacks.localBuilds(cliContext.home()));
+        var images = new ImageSources(builds, CustomManifests.of(file, cliContext.programs(), builds))
+                .all(file.userWork().images());
+        var width = images.stream()
+                .mapToInt(image -> image.reference().length())
+                .max()
+                .orElse(0);
+        images.forEach(image -> out.printf(
+                "%-" + width + "s  %-8s  %s%n",
+                image.reference(),
+                image.state().name().toLowerCase(Locale.ROOT),
+                image.detail()));
+        if (file.source().isEmpty()) {
+            out.println("# The stack file has no 'deploy' key, so it does not name the images of the stack's pods.");
         }
     }
 

@@ -178,4 +178,41 @@ class FaultListingTest {
         assertThatThrownBy(() -> StackFile.read(write("slow.yaml", text.replace("0m5s", "1m30s"))))
                 .hasMessageContaining("e sends a request every 90 s, too few to measure 30 s");
     }
+
+    private Path shop(String client) throws IOException {
+        write("app.yaml", """
+            {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+            ---
+            {apiVersion: v1, kind: Secret, metadata: {name: admin}, stringData: {user: a, password: b}}
+            """);
+        return write(
+                "stack.yaml",
+                "{stack: shop, deploy: {manifests: app.yaml}, promises: {recoveryTime: 30s, redundancyTime: 3m},"
+                        + " clients: {web: {http: 'web:80/', " + client + "}}}");
+    }
+
+    @Test
+    void aKeyThatTheManifestsSecretLacksIsRefused() throws IOException {
+        assertThat(list(StackFile.read(shop("secret: admin, usernameKey: user"))))
+                .isNotEmpty();
+        assertThat(list(StackFile.read(shop("secret: created-later")))).isNotEmpty();
+        var wrong = StackFile.read(shop("secret: admin"));
+        assertThatThrownBy(() -> list(wrong)).hasMessageContainingAll("'username'", "its keys: password, user");
+    }
+
+    @Test
+    void mistakesInASeparateFileAreReportedForThatFile() throws IOException {
+        var stack = shop("every: 1s");
+        var file = write("more.yaml", """
+            experiments:
+              by-name: {fault: {kill-pod-abruptly: {pod: web-0}}}
+              either: {fault: {kill-pod-abruptly: {label: "app=web,app=worker"}}}
+              pasted: {fault: {kill-pod-abruptly: {workload: web}}, expected: "BROKEN_(recoveryTime under 90s): accepted"}
+              harmless: {fault: {kill-pod-abruptly: {label: "app=web,app=web"}}}
+            """.replace('_', '\u00A0'));
+        assertThatThrownBy(() -> StackFile.read(stack, Optional.of(ExperimentsFile.read(file))))
+                .hasMessageStartingWith(file + " is invalid, for 3 reasons")
+                .hasMessageContainingAll("Use workload: NAME", "repeats the key 'app'", "no-break space")
+                .hasMessageNotContaining("node");
+    }
 }

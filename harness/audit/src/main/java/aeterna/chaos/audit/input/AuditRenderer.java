@@ -11,16 +11,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Renders the audit's charts and overlays in the same way as those of a custom stack. */
+/**
+ * Renders the audit's charts and overlays in the same way as those of a custom stack.
+ *
+ * @param release empty to name each release after its chart
+ */
 public record AuditRenderer(
         Programs programs,
         String namespace,
         List<Path> values,
         List<String> set,
         ChartCapabilities capabilities,
-        Map<String, RemoteChart> remote) {
+        Map<String, RemoteChart> remote,
+        Optional<String> release) {
     private static final String RELEASE_NAME = "[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?";
     private static final Pattern SET_KEY = Pattern.compile("(?:^|(?<!\\\\),)([\\w.-]+)[^=,]*=(?!null(?:,|$))");
 
@@ -29,7 +35,7 @@ public record AuditRenderer(
         var name = name(chart);
         var helm = new HelmTemplate(
                 programs,
-                name.matches(RELEASE_NAME) ? name : "release",
+                release.orElse(name.matches(RELEASE_NAME) ? name : "release"),
                 namespace,
                 HelmTemplate.values(values, set),
                 capabilities.after(earlier));

@@ -65,6 +65,15 @@ public final class InputFiles {
         return found;
     }
 
+    /** The plain manifests that a stack file deploys from a file or directory. */
+    public static InputFiles deployed(Path directory, Path source) {
+        var found = new InputFiles(directory, false);
+        var manifests = ManifestFiles.in(source);
+        manifests.files().forEach(file -> found.files.put(file, false));
+        found.addUnreadable(manifests);
+        return found;
+    }
+
     /** The charts in the order of the arguments, and by path within a directory. */
     public List<InputChart> charts() {
         return charts.stream().distinct().toList();
@@ -171,9 +180,7 @@ public final class InputFiles {
 
     private void search(Path top) {
         var found = ManifestFiles.search(top, ManifestFiles.SearchOptions.AUDIT, visited);
-        found.unreadable()
-                .forEach((path, cause) ->
-                        problems.add(new Problem("cannot read " + name(path), "Check its permissions.", cause)));
+        addUnreadable(found);
         found.skipped().stream()
                 .filter(path -> !path.endsWith(".git"))
                 .forEach(path ->
@@ -194,6 +201,12 @@ public final class InputFiles {
                     name(top) + " contains no .yaml, .yml or .json file",
                     "Specify the directory of the manifests. Markdown files are read only if you name them."));
         }
+    }
+
+    private void addUnreadable(ManifestFiles found) {
+        found.unreadable()
+                .forEach((path, cause) ->
+                        problems.add(new Problem("cannot read " + name(path), "Check its permissions.", cause)));
     }
 
     /** Bases, resources and patches are audited as part of the overlay that uses them, and not a second time. */

@@ -61,6 +61,7 @@ public final class InputReader {
     private final Set<String> templates = new HashSet<>();
     private final Set<String> conflicting = new HashSet<>();
     private final Set<Path> released = new HashSet<>();
+    private Optional<String> sourceNamespace = Optional.empty();
     private int texts;
     private int definitions;
 
@@ -81,32 +82,51 @@ public final class InputReader {
         return read(files, standardInput, Optional.of(renderer));
     }
 
+    /**
+     * One entry of a stack file's {@code deploy}.
+     *
+     * @param namespace that of its objects that name none
+     */
+    public record DeployedSource(InputFiles files, AuditRenderer renderer, Optional<String> namespace) {}
+
+    /** Reads sources that are deployed together, each with its own values. */
+    public static AuditInput readDeployed(List<DeployedSource> sources) {
+        var reader = new InputReader();
+        for (var source : sources) {
+            reader.sourceNamespace = source.namespace();
+            reader.addAll(source.files(), InputStream.nullInputStream(), Optional.of(source.renderer()));
+        }
+        return reader.input();
+    }
+
     private static AuditInput read(InputFiles files, InputStream standardInput, Optional<AuditRenderer> renderer) {
         var reader = new InputReader();
-        reader.problems.addAll(files.problems());
-        reader.skipped.addAll(files.skipped());
+        reader.addAll(files, standardInput, renderer);
+        return reader.input();
+    }
+
+    private void addAll(InputFiles files, InputStream standardInput, Optional<AuditRenderer> renderer) {
+        var earlier = objects.size();
+        problems.addAll(files.problems());
+        skipped.addAll(files.skipped());
         if (files.hasStandardInput()) {
-            reader.attempt(() -> reader.add(InputText.read("stdin", standardInput), true));
+            attempt(() -> add(InputText.read("stdin", standardInput), true));
         }
-        files.files()
-                .forEach((file, named) ->
-                        reader.attempt(() -> reader.add(InputText.read(files.name(file), file), named)));
+        files.files().forEach((file, named) -> attempt(() -> add(InputText.read(files.name(file), file), named)));
         files.overlays()
                 .forEach((sharesBase, overlays) -> overlays.forEach(overlay -> {
-                    var target = sharesBase ? new InputReader() : reader;
+                    var target = sharesBase ? new InputReader() : this;
                     target.attempt(
                             () -> target.addOverlay(files, overlay, require(renderer, files.name(overlay.file()))));
                     if (sharesBase) {
-                        renderer.ifPresent(helm -> target.addGitOps(files, helm));
-                        reader.environments.add(target.input());
-                        reader.released.addAll(target.released);
+                        renderer.ifPresent(helm -> target.addGitOps(files, helm, 0));
+                        environments.add(target.input());
+                        released.addAll(target.released);
                     }
                 }));
-        renderer.ifPresent(helm -> reader.addGitOps(files, helm));
+        renderer.ifPresent(helm -> addGitOps(files, helm, earlier));
         // Charts come last, so that they see the CRDs of the other input.
-        files.charts()
-                .forEach(chart -> reader.attempt(() -> reader.addChart(files, chart, require(renderer, chart.name()))));
-        return reader.input();
+        files.charts().forEach(chart -> attempt(() -> addChart(files, chart, require(renderer, chart.name()))));
     }
 
     /** Reads texts of which some may contain no object. */
@@ -135,9 +155,10 @@ public final class InputReader {
     }
 
     /** A repository may name charts that cannot be downloaded here, so a failure does not end the audit of the rest. */
-    private void addGitOps(InputFiles files, AuditRenderer renderer) {
+    private void addGitOps(InputFiles files, AuditRenderer renderer, int earlier) {
         var written = List.copyOf(objects);
         for (var owner : written.stream()
+                .skip(earlier)
                 .filter(object -> GitOps.deploys(object) && !pages.contains(object.file()))
                 .toList()) {
             var inputs = GitOps.TestInputs.guessed();
@@ -354,6 +375,12 @@ public final class InputReader {
             }
             return;
         }
+        addDefinition(sourceNamespace
+                .map(namespace -> KubeObjects.inNamespace(object, namespace))
+                .orElse(object));
+    }
+
+    private void addDefinition(Yaml object) {
         definitions++;
         var first = object.textAt("metadata", "name")
                 .map(name -> byId.putIfAbsent(
@@ -378,7 +405,7 @@ public final class InputReader {
         var harmless = pages.contains(object.file())
                 || object.isGenerated()
                 || NO_AVAILABILITY.contains(KubeObjects.kind(object))
-                || object.document().equals(first.document());
+                || KubeObjects.areEqual(object, first);
         if (!harmless && conflicting.add(object.file())) {
             problems.add(new Problem(
                     what + " with different content, so this definition was not examined",

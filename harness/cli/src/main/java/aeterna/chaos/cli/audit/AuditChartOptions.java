@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** How the audit renders Helm charts; a picocli mixin. */
@@ -44,6 +45,7 @@ final class AuditChartOptions {
                 values.stream().map(directory::resolve).toList(),
                 set,
                 kubeVersion == null ? testbed : new ChartCapabilities(kubeVersion, testbed.apiVersions()),
-                remote);
+                remote,
+                Optional.empty());
     }
 }

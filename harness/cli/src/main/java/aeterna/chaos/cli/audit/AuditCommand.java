@@ -49,6 +49,7 @@ import picocli.CommandLine.Spec;
         preprocessor = AuditArguments.class)
 @Example(does = "Audit a directory of manifests or a kustomization", with = "k8s/")
 @Example(does = "Audit a Helm chart with its values", with = "./chart --values prod.yaml")
+@Example(does = "Audit what a stack file deploys", with = "stack.yaml")
 @Example(does = "Find the settings that allow recovery within 30 s", with = "k8s/ --suggest 30s")
 @Example(does = "Describe a rule", with = "--explain budget-blocks")
 @OptionGroup(title = "Input", options = "--namespace --context --topology")

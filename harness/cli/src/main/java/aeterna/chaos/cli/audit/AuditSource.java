@@ -14,6 +14,7 @@ import aeterna.chaos.model.Topology;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.session.Harness;
 import aeterna.chaos.session.TestbedDefaults;
+import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.topology.TopologyFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ final class AuditSource {
             paramLabel = "PATH",
             description =
                     "A manifest file, a directory, a local or oci:// Helm chart, a Kustomize overlay, a Markdown file with YAML"
-                            + " blocks, or - for standard input.")
+                            + " blocks, a stack file, or - for standard input.")
     private List<String> files = List.of();
 
     @Mixin
@@ -90,6 +91,37 @@ final class AuditSource {
     }
 
     Subject read(AuditUsage usage) {
+        var subject = readObjects(usage);
+        var remarks = topology.isEmpty()
+                ? List.<String>of()
+                : topologies().look(topology).remarks();
+        return new Subject(
+                subject.input()
+                        .withGaps(
+                                remarks.stream()
+                                        .map(remark -> topology + ": " + remark)
+                                        .toList(),
+                                List.of()),
+                subject.topology(),
+                subject.topologyAssumed(),
+                subject.timers(),
+                subject.known());
+    }
+
+    private Subject readObjects(AuditUsage usage) {
+        var stack = files.stream()
+                .filter(name -> AuditedStack.isOne(directory.resolve(name)))
+                .findFirst();
+        if (stack.isPresent()) {
+            usage.checkStackFile(stack.get(), files.size());
+            var file = StackFile.read(directory.resolve(stack.get()));
+            return new Subject(
+                    new AuditedStack(file, cliContext.programs(), directory).read(),
+                    topology(topology.isEmpty() ? TestbedDefaults.TOPOLOGY : topology),
+                    topology.isEmpty(),
+                    file.nodeTimers().orElse(""),
+                    issue -> Optional.empty());
+        }
         var remote = remoteCharts.among(files);
         var paths = InputFiles.of(directory, files, remote.keySet());
         // A mistyped path to a chart is the better message than an option without a chart.
@@ -154,6 +186,10 @@ final class AuditSource {
 
     /** A topology of the project by its name, or a file by its path. */
     private Topology topology(String named) {
-        return new TopologyFile(cliContext.home().resolve("kind-config")).read(named);
+        return topologies().read(named);
+    }
+
+    private TopologyFile topologies() {
+        return new TopologyFile(cliContext.home().resolve("kind-config"));
     }
 }

@@ -75,6 +75,25 @@ record AuditUsage(ParseResult parsed) {
         });
     }
 
+    /** A stack file says what is rendered, and how. */
+    void checkStackFile(String file, int paths) {
+        if (paths > 1) {
+            throw new Problem(
+                    file + " is a stack file, which cannot be combined with other paths",
+                    "Audit it alone, or leave it out.");
+        }
+        Stream.of(
+                        "--values",
+                        "--set",
+                        "--namespace",
+                        "--repo",
+                        "--chart-version",
+                        "--plain-http",
+                        "--kube-version",
+                        "--api-versions")
+                .forEach(option -> refuse(option, "with a stack file"));
+    }
+
     private Optional<String> first(String... options) {
         return Stream.of(options).filter(this::has).findFirst();
     }

@@ -262,4 +262,34 @@ class AuditRenderingTest {
         assertThat(user.json().path("findings").toString())
                 .contains("Deployment/worker, which its selector also matches, requests no cpu");
     }
+
+    @Test
+    void aSecondDefinitionMayBeWrittenDifferently() {
+        user.write("a.yaml", SOUND)
+                .write(
+                        "b.yaml",
+                        SOUND.replace("{name: c, image: \"example/app:1\",", "{image: example/app:1, name: c,"));
+        assertThat(user.audit("a.yaml b.yaml")).isZero();
+    }
+
+    @Test
+    void whatATopologySetsBesidesLabelsIsListed() {
+        user.write("a.yaml", SOUND).write("nodes.yaml", """
+            kind: Cluster
+            apiVersion: kind.x-k8s.io/v1alpha4
+            nodes:
+              - role: control-plane
+              - role: worker
+                kubeadmConfigPatches:
+                  - |
+                    kind: JoinConfiguration
+                    nodeRegistration:
+                      kubeletExtraArgs: {system-reserved: cpu=6, node-labels: topology.kubernetes.io/zone=a}
+                      taints: [{key: pool, value: batch, effect: NoSchedule}]
+                  - "{kind: KubeletConfiguration, kubeReserved: {cpu: '1'}}"
+            """);
+        assertThat(user.audit("a.yaml --format json --topology " + directory.resolve("nodes.yaml")))
+                .isZero();
+        assertThat(user.out()).contains("system-reserved, taints, kubeReserved: ignored");
+    }
 }

@@ -79,6 +79,11 @@ public final class ClientSecrets {
                 client.arguments().places());
     }
 
+    /** Throws a {@link Problem} if the client's Secret lacks a key of its login. */
+    public void requireLogin() {
+        credentials(client.arguments());
+    }
+
     private Optional<Credentials> sentinelCredentials(Arguments keys) {
         return keys.has(ClientKeys.SENTINEL_SECRET)
                 ? Optional.of(new Credentials(

@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -67,10 +68,7 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
         var resolver = images.resolver();
         var usage = new ManifestImages(manifests.includingChanges());
         var withSecret = usage.withPullSecret();
-        var references = new TreeSet<>(usage.manifests().images());
-        // Istio's webhook replaces this placeholder when a pod is created.
-        references.remove("auto");
-        references.addAll(containers);
+        var references = references(manifests, containers);
         references.removeAll(named.keySet());
         var recipes = new TreeMap<String, String>();
         var local = new ArrayList<String>();
@@ -102,6 +100,15 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
         recipes.forEach((reference, recipe) -> byReference.put(
                 reference, images.ensure(List.of(recipe), progress).get(recipe)));
         return resolver.resolve(byReference);
+    }
+
+    /** The images that the manifests, the experiments and the container clients certainly need. */
+    static Set<String> references(CustomManifests manifests, Collection<String> containers) {
+        var references = new TreeSet<>(manifests.includingChanges().images());
+        // Istio's webhook replaces this placeholder when a pod is created.
+        references.remove("auto");
+        references.addAll(containers);
+        return references;
     }
 
     private Optional<String> operatorRecipe(String reference, Progress progress) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,18 +40,20 @@ public record RenderedChange(
 
     /** Whether it adds, changes or removes a NetworkPolicy. Only an upgrade removes objects. */
     public boolean altersPolicies(List<Yaml> deployed) {
-        var after = policyRules(objects.values());
-        return !policyRules(deployed).containsAll(after)
-                || !after.containsAll(
-                        policyRules(release.map(RenderedSource::objects).orElse(List.of())));
+        return !hasPoliciesOf(deployed, objects.values())
+                || !hasPoliciesOf(
+                        objects.values(), release.map(RenderedSource::objects).orElse(List.of()));
     }
 
-    private static List<String> policyRules(Collection<Yaml> objects) {
-        return objects.stream()
-                .filter(object -> object.is("NetworkPolicy", "kind"))
-                .map(policy ->
-                        KubeObjects.name(policy) + policy.atOrSelf("spec").document())
-                .toList();
+    private static boolean hasPoliciesOf(Collection<Yaml> objects, Collection<Yaml> others) {
+        var byName = policies(objects).collect(Collectors.groupingBy(KubeObjects::name));
+        return policies(others)
+                .allMatch(policy -> byName.getOrDefault(KubeObjects.name(policy), List.of()).stream()
+                        .anyMatch(same -> KubeObjects.areEqual(same.atOrSelf("spec"), policy.atOrSelf("spec"))));
+    }
+
+    private static Stream<Yaml> policies(Collection<Yaml> objects) {
+        return objects.stream().filter(object -> object.is("NetworkPolicy", "kind"));
     }
 
     /** Its objects, and a pod for each image that it names directly. */

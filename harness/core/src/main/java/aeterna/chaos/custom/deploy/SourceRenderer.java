@@ -195,7 +195,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
             var conflict = source.objects().stream()
                     .filter(object -> !KubeObjects.isDefinition(object))
                     .filter(object -> seen.containsKey(source.id(object))
-                            && !seen.get(source.id(object)).document().equals(object.document()))
+                            && !KubeObjects.areEqual(seen.get(source.id(object)), object))
                     .findFirst();
             conflict.ifPresent(object -> errors.add(
                     object,
