@@ -230,8 +230,10 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
         }
         secrets.forEach((name, entries) -> lines.add("  " + YamlText.of(name) + ": " + YamlText.of(entries)));
         logins.forEach((name, password) ->
-                lines.add("  " + YamlText.of(name) + ": " + YamlText.of(Map.of("password", password))
-                        + "  # for a client; the manifests have this login in plain text"));
+                lines.add("  " + YamlText.of(name) + ": " + YamlText.of(Map.of("password", password))));
+        logins.keySet()
+                .forEach(name -> lines.add(StackDraft.CHECK + "the Secret '" + name
+                        + "' has a password from the manifests. If production uses it, do not commit this file."));
         return lines;
     }
 }
