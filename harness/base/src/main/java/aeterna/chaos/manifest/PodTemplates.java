@@ -82,4 +82,13 @@ public final class PodTemplates {
                         || object.is("PersistentVolumeClaim", "kind"))
                 .stream();
     }
+
+    /** Whether a workload replaces all its pods by itself after a change. */
+    public static boolean replacesItsPods(Yaml workload) {
+        return !workload.isTrue("spec", "paused")
+                && !workload.is("OnDelete", "spec", "updateStrategy", "type")
+                && workload.numberAt("spec", "updateStrategy", "rollingUpdate", "partition")
+                                .orElse(0)
+                        == 0;
+    }
 }

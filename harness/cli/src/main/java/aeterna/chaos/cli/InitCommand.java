@@ -4,6 +4,7 @@ import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.RemoteChartOptions;
 import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.draft.DraftContext;
 import aeterna.chaos.draft.DraftInputLimit;
 import aeterna.chaos.draft.SourceListDraft;
 import aeterna.chaos.draft.StackDraft;
@@ -12,9 +13,9 @@ import aeterna.chaos.manifest.HelmTemplate;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.session.TestbedDefaults;
 import aeterna.chaos.topology.NodeTimersFile;
+import aeterna.chaos.topology.TopologyFile;
 import aeterna.chaos.yaml.FileText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -172,7 +173,7 @@ final class InitCommand implements Runnable {
                     Optional.empty(),
                     manifests,
                     List.of(),
-                    timers());
+                    context());
         } catch (IOException brokenOff) {
             throw new Problem(
                     "cannot read standard input", "Save the manifests to a file, and specify that.", brokenOff);
@@ -190,7 +191,7 @@ final class InitCommand implements Runnable {
         var stack = named(remote.containsKey(last) ? remote.get(last).name() : SourceListDraft.baseName(namesake));
         try {
             return new SourceListDraft(stack, sources, remote, values, set, directory)
-                    .verifiedText(schema(directory), cliContext.programs(), timers());
+                    .verifiedText(schema(directory), cliContext.programs(), context());
         } catch (Problem unreadable) {
             // The 'deploy' key is not in a file yet, so its position means nothing to the user.
             throw unreadable.isIn("deploy")
@@ -199,9 +200,12 @@ final class InitCommand implements Runnable {
         }
     }
 
-    private NodeTimers timers() {
-        return new NodeTimersFile(cliContext.home().resolve("kind-config/node-timers.yaml"))
-                .read(TestbedDefaults.TIMERS);
+    private DraftContext context() {
+        var testbeds = cliContext.home().resolve("kind-config");
+        return new DraftContext(
+                new NodeTimersFile(testbeds.resolve("node-timers.yaml")).read(TestbedDefaults.TIMERS),
+                new TopologyFile(testbeds).read(TestbedDefaults.TOPOLOGY),
+                output.equals(STANDARD_STREAM) ? "FILE" : output);
     }
 
     private String named(String otherwise) {

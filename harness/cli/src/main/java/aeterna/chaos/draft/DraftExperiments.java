@@ -1,215 +1,123 @@
 package aeterna.chaos.draft;
 
-import aeterna.chaos.custom.plan.ExperimentTime;
-import aeterna.chaos.manifest.ManifestModel;
-import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Hold;
-import aeterna.chaos.model.JudgeSettings;
-import aeterna.chaos.model.Words;
-import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.plan.DeclaredExperiments;
 import aeterna.chaos.time.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.apache.commons.lang3.compare.ComparableUtils;
+import java.util.function.Predicate;
 
-/** The first experiments of a draft, and the time limits that a sound stack can keep in them. */
+/** Chooses the experiments of a draft: those with the highest risk that fit into ten minutes. */
 final class DraftExperiments {
+
     private static final Duration BUDGET = Duration.ofMinutes(10);
-    private static final Duration USUAL_LIMIT = Duration.ofSeconds(30);
 
-    /** Shows that an outage outlasts the usual limit, without waiting for a recovery that cannot happen. */
-    private static final Duration SHORT_FAULT = Duration.ofSeconds(45);
+    private final DraftFaults faults;
 
-    /** For a node's boot, a database's crash recovery and its callers' reconnects. */
-    private static final Duration BOOT = Duration.ofSeconds(60);
+    /** By event and target, the most important first. */
+    private final Map<List<?>, DraftExperiment> wanted = new LinkedHashMap<>();
 
-    /** Waits end after five minutes unless the file sets a timeout. */
-    private static final Duration WITHOUT_TIMEOUT = Duration.ofMinutes(4);
-
-    private final List<DraftTarget> targets;
-    private final boolean testbed;
-    private final DraftLimits limits;
-    private final DraftLimits stockLimits;
-    private final Duration limit;
-    private final List<String> lines = new ArrayList<>();
-    private final DraftNames names;
-    private final Set<String> taken = new HashSet<>();
+    private final List<DraftExperiment> chosen = new ArrayList<>();
+    private final List<DraftExperiment> leftOut = new ArrayList<>();
     private Duration total = Duration.ZERO;
 
+    private DraftExperiments(DraftFaults faults) {
+        this.faults = faults;
+    }
+
+    /** An existing cluster allows few faults. */
+    static DraftExperiments inExistingCluster(List<DraftTarget> targets, DraftFaults faults) {
+        var experiments = new DraftExperiments(faults);
+        targets.stream()
+                .filter(target -> !target.is("DaemonSet"))
+                .forEach(target -> experiments.want(faults.stop(target)));
+        return experiments.fitted(any -> true);
+    }
+
     /**
-     * Chooses the experiments.
-     *
+     * @param targets those of the clients, the entry point's first
      * @param databases those that an application among the targets may call
-     * @param testbed false for an existing cluster, which allows few faults
-     * @param timers those of a testbed whose stack file names none
+     * @param forErrors the experiments that show the audit's errors
      */
-    DraftExperiments(
+    static DraftExperiments onTestbed(
             List<DraftTarget> targets,
             List<DraftTarget> databases,
-            ManifestModel stack,
-            DraftNames names,
-            boolean testbed,
-            NodeTimers timers) {
-        this.targets = targets;
-        this.names = names;
-        this.testbed = testbed;
-        limits = new DraftLimits(stack, timers);
-        stockLimits = new DraftLimits(stack, new NodeTimers("stock", Map.of(), Map.of(), Map.of()));
-        limit = longest(limits);
-        if (!testbed) {
-            targets.stream().filter(target -> !target.is("DaemonSet")).forEach(this::podKill);
-        } else if (!targets.isEmpty()) {
-            choose(databases);
+            List<DraftExperiment> forErrors,
+            DraftFaults faults) {
+        var experiments = new DraftExperiments(faults);
+        if (!targets.isEmpty()) {
+            experiments.wantByRisk(targets, databases, forErrors);
         }
+        // For a pod that cannot move, a zone failure would only repeat the node failure's result.
+        return experiments.fitted(one -> one.event() != DraftEvent.ZONE_FAILURE || !faults.anyIsStuck());
     }
 
-    /** A node can have pods of any target, so the slowest one decides. */
-    private Duration longest(DraftLimits under) {
-        var modes = testbed ? List.of(FailureMode.ABRUPT, FailureMode.SILENT) : List.of(FailureMode.ABRUPT);
-        return targets.stream()
-                .flatMap(target -> modes.stream().flatMap(mode -> under.after(mode, target).stream()))
-                .reduce(USUAL_LIMIT, ComparableUtils::max);
-    }
-
-    private void choose(List<DraftTarget> databases) {
-        var first = targets.get(0);
-        var others = targets.subList(1, targets.size());
-        podKill(first);
-        nodeFailure(first);
-        databases.stream().findFirst().ifPresent(this::inFlight);
-
+    private void wantByRisk(List<DraftTarget> targets, List<DraftTarget> databases, List<DraftExperiment> forErrors) {
+        var entry = targets.get(0);
+        want(faults.crash(entry));
+        want(faults.replacement(entry));
+        // A drain leaves the pods of a DaemonSet alone.
+        if (!entry.is("DaemonSet")) {
+            want(faults.drain(entry));
+        }
         targets.stream()
-                .filter(target -> target.is("Deployment") && target.keys().startsWith("workload"))
-                .findFirst()
-                .ifPresent(target -> add("rollout", "roll-out", target, Hold.oneShot(), limit, List.of()));
-        others.forEach(this::podKill);
-        others.forEach(this::nodeFailure);
-        // For a pod that cannot move, these would only repeat the node failure's result.
-        if (targets.stream().noneMatch(this::isStuck)) {
-            // A drain leaves the pods of a DaemonSet alone.
-            if (!first.is("DaemonSet")) {
-                add("drain", "drain-node", first, DeclaredExperiments.USUAL_HOLD, limit, List.of());
+                .filter(target -> target.isStore() && !target.single() && !faults.isStuck(target))
+                .forEach(store -> want(faults.crash(store)));
+        forErrors.forEach(this::want);
+        targets.stream().filter(DraftTarget::isStore).forEach(store -> want(faults.crash(store)));
+        want(faults.nodeFailure(entry));
+        databases.stream().limit(1).forEach(database -> want(faults.inFlight(database)));
+        // Every target gets one experiment before any gets a second. Replacing all pods finds callers that keep old
+        // addresses.
+        targets.forEach(
+                target -> want(faults.isReplicated(target) ? faults.replacement(target) : faults.crash(target)));
+        targets.forEach(target -> want(faults.crash(target)));
+        targets.forEach(target -> want(faults.nodeFailure(target)));
+        want(faults.zoneFailure(entry));
+        // A rollout includes graceful kills.
+        targets.stream()
+                .filter(target -> !wanted.containsKey(List.of(DraftEvent.ROLLOUT, target.keys())))
+                .forEach(target -> want(faults.stop(target)));
+    }
+
+    private void want(DraftExperiment experiment) {
+        wanted.merge(
+                List.of(experiment.event(), experiment.target().keys()),
+                experiment,
+                (first, again) -> first.noting(again.notes()));
+    }
+
+    /** The first three are chosen whatever they take. */
+    private DraftExperiments fitted(Predicate<DraftExperiment> informative) {
+        for (var experiment : wanted.values()) {
+            var extended = total.plus(experiment.time());
+            if (informative.test(experiment) && (chosen.size() < 3 || extended.compareTo(BUDGET) <= 0)) {
+                chosen.add(experiment);
+                total = extended;
+            } else {
+                leftOut.add(experiment);
             }
-            add("zone-failure", "power-off-zone", first, DeclaredExperiments.USUAL_HOLD, limit, List.of());
         }
+        return this;
     }
 
-    private boolean isStuck(DraftTarget target) {
-        return limits.after(FailureMode.SILENT, target).isEmpty();
-    }
-
-    private void podKill(DraftTarget target) {
-        var notes = target.single()
-                ? List.of("Only one pod serves " + target.name() + ", so the limit allows for its restart.")
-                : List.<String>of();
-        var fault = testbed ? "kill-pod-abruptly" : "kill-pod-gracefully";
-        var own = limits.after(FailureMode.ABRUPT, target).orElse(limit);
-        add("pod-kill", fault, target, Hold.oneShot(), own, notes);
-    }
-
-    private void nodeFailure(DraftTarget target) {
-        if (isStuck(target)) {
-            var notes = List.of(
-                    target.single()
-                            ? "Expect BROKEN: only one pod serves " + target.name()
-                                    + ", and it cannot leave a failed node."
-                            : "Expect BROKEN: a ReadWriteOnce claim keeps all pods of " + target.name()
-                                    + " on one node.",
-                    "If that is acceptable, promise recoveryAfterHealing instead of recoveryTime.");
-            add("node-failure", "power-off-node", target, Hold.holdFor(SHORT_FAULT), USUAL_LIMIT, notes);
-            return;
-        }
-        var notes = new ArrayList<String>();
-        var stuck =
-                targets.stream().filter(this::isStuck).map(DraftTarget::name).toList();
-        if (!stuck.isEmpty()) {
-            notes.add("Expect BROKEN if that node also has the only pod of " + Words.first(3, stuck) + ".");
-        }
-        add("node-failure", "power-off-node", target, DeclaredExperiments.USUAL_HOLD, limit, notes);
-    }
-
-    private void inFlight(DraftTarget database) {
-        var notes =
-                List.of("Finds connection pools that hang. It needs a client whose requests make the application query "
-                        + database.name() + ".");
-        var fault = "power-off-node: {" + database.keys() + ", inFlight: true}";
-        var failover = limits.after(FailureMode.SILENT, database);
-        var hold = failover.isPresent() ? DeclaredExperiments.USUAL_HOLD : Hold.holdFor(USUAL_LIMIT);
-        var own = ComparableUtils.max(limit, failover.orElse(BOOT.plus(DraftLimits.probeDelay(database))));
-        total = total.plus(ExperimentTime.of(hold, own, JudgeSettings.DEFAULT));
-        write("in-flight", fault, database, hold, notes);
-        lines.add("    promises: {" + (failover.isPresent() ? "recoveryTime" : "recoveryAfterHealing") + ": "
-                + text(own) + "}");
-    }
-
-    /** The first two are added whatever they take. */
-    private void add(String kind, String fault, DraftTarget target, Hold hold, Duration own, List<String> notes) {
-        var time = ExperimentTime.of(hold, own, JudgeSettings.DEFAULT);
-        if (taken.size() >= 2 && total.plus(time).compareTo(BUDGET) > 0) {
-            return;
-        }
-        total = total.plus(time);
-        write(kind, fault + ": {" + target.keys() + "}", target, hold, notes);
-        if (!own.equals(limit)) {
-            lines.add("    promises: {recoveryTime: " + text(own) + "}");
-        }
-    }
-
-    private void write(String kind, String fault, DraftTarget target, Hold hold, List<String> notes) {
-        notes.forEach(note -> lines.add("  # " + note));
-        lines.add("  " + names.unique(kind + "-", target.name(), taken) + ":");
-        lines.add("    fault: {" + fault + (hold.kind() == Hold.Kind.FIXED ? ", duration: " + text(hold.minimum()) : "")
-                + "}");
-    }
-
-    private static String text(Duration time) {
-        var seconds = time.toSeconds();
-        return seconds > 60 && seconds % 60 == 0 ? time.toMinutes() + "m" : seconds + "s";
-    }
-
-    /** The file's {@code recoveryTime}. It fits every fault, so that the default faults can be run by name. */
-    String recoveryTime() {
-        return text(limit);
-    }
-
-    /** The file's {@code redundancyTime}. It counts from the fault's removal, so only the pods' start matters. */
-    String redundancyTime() {
-        var probes = targets.stream()
-                .mapToLong(target -> DraftLimits.probeDelay(target).toMinutes())
-                .max()
-                .orElse(0);
-        return (3 + probes) + "m";
-    }
-
-    /** The comments about node timers. Stock timers would replace a running default testbed, and make each node fault take minutes. */
-    List<String> timers() {
-        var stock = longest(stockLimits);
-        return List.of(
-                "# The testbed has tuned node timers, and results say so. Managed clusters take about 50s to notice a failed node.",
-                "# To test with their timers, enable the next line"
-                        + (stock.equals(limit) ? "" : " and set recoveryTime to " + text(stock))
-                        + (stock.compareTo(WITHOUT_TIMEOUT) > 0
-                                ? " and observation.timeout to " + (stock.toMinutes() + 3) + "m."
-                                : "."),
-                "# nodeTimers: stock");
+    List<DraftExperiment> leftOut() {
+        return leftOut;
     }
 
     /** The {@code experiments} section; nothing if there is no target, so that the default faults run. */
-    List<String> section() {
-        return lines.isEmpty()
-                ? List.of()
-                : Stream.concat(
-                                Stream.of(
-                                        "# These take about " + DurationText.roughly(total)
-                                                + ". For more: ./chaos list faults --stack FILE",
-                                        "experiments:"),
-                                lines.stream())
-                        .toList();
+    List<String> section(DraftNames names) {
+        if (chosen.isEmpty()) {
+            return List.of();
+        }
+        var lines = new ArrayList<>(List.of(
+                "# These take about " + DurationText.roughly(total) + ". For more: ./chaos list faults --stack FILE",
+                "experiments:"));
+        var taken = new HashSet<String>();
+        chosen.forEach(one -> lines.addAll(
+                one.lines(names.unique(one.event().prefix(), one.target().name(), taken), faults.longest())));
+        return lines;
     }
 }

@@ -57,7 +57,7 @@ record DraftLimits(ManifestModel stack, NodeTimers timers) {
         if (target.single()) {
             return Math.max(0, probeDelay(target).toSeconds() + MARGIN + STEP - START);
         }
-        var elects = target.keys().startsWith("leader")
+        var elects = target.isLeader()
                 || target.is("StatefulSet")
                 || target.owner().filter(DataOwners::holdsData).isPresent();
         return elects ? Math.max(ELECTION, failoverTimer(target) + MARGIN + STEP) : MARGIN;

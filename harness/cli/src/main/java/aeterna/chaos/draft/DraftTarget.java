@@ -1,8 +1,12 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.custom.deploy.DataOwners;
+import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
@@ -15,11 +19,18 @@ import java.util.Optional;
 /**
  * Pods that a client depends on, and that an experiment can aim at.
  *
- * @param keys the target, as the inside of a flow mapping
+ * @param selected the name of the workload, the Service or the leader's group
+ * @param otherNamespace empty for the stack's namespace
  * @param owner their workload or custom resource, if the manifests have it
  * @param service the Service that leads to them, if the manifests have it
  */
-record DraftTarget(String name, String keys, Optional<Yaml> owner, Optional<DraftService> service) {
+record DraftTarget(
+        String name,
+        TargetRole role,
+        String selected,
+        Optional<String> otherNamespace,
+        Optional<Yaml> owner,
+        Optional<DraftService> service) {
     /** The targets in the order of the clients. A group's leader stands for the group. */
     static List<DraftTarget> of(Collection<DraftedClient> clients, List<DraftLeader> leaders, String namespace) {
         var targets = new LinkedHashMap<String, DraftTarget>();
@@ -31,7 +42,9 @@ record DraftTarget(String name, String keys, Optional<Yaml> owner, Optional<Draf
                     .ifPresentOrElse(
                             leader -> found.add(new DraftTarget(
                                     leader.name(),
-                                    "leader: " + YamlText.of(leader.name()),
+                                    TargetRole.LEADER,
+                                    leader.name(),
+                                    Optional.empty(),
                                     leader.owners().stream().findFirst(),
                                     client.service())),
                             () -> found.addAll(withoutLeader(client, namespace)));
@@ -49,15 +62,16 @@ record DraftTarget(String name, String keys, Optional<Yaml> owner, Optional<Draf
                         .limit(1)
                         .map(resource -> new DraftTarget(
                                 KubeObjects.name(resource),
-                                "service: " + YamlText.of(client.draft().service()),
+                                TargetRole.SERVICE,
+                                client.draft().service(),
+                                Optional.empty(),
                                 Optional.of(resource),
                                 Optional.empty()))
                         .toList());
     }
 
     private static List<DraftTarget> behind(DraftService service, String namespace) {
-        var home = service.manifests().namespace();
-        var elsewhere = home.equals(namespace) ? "" : ", namespace: " + YamlText.of(home);
+        var elsewhere = Optional.of(service.manifests().namespace()).filter(home -> !home.equals(namespace));
         var workloads = service.pods().stream()
                 .filter(pods -> ObjectId.WORKLOAD_KINDS.contains(pods.kind()) && !pods.isStopped())
                 .map(PodController::object)
@@ -65,17 +79,67 @@ record DraftTarget(String name, String keys, Optional<Yaml> owner, Optional<Draf
         if (workloads.isEmpty() || service.selectsOnePod()) {
             return List.of(new DraftTarget(
                     service.name(),
-                    "service: " + YamlText.of(service.name()) + elsewhere,
+                    TargetRole.SERVICE,
+                    service.name(),
+                    elsewhere,
                     service.workloads().stream().findFirst(),
                     Optional.of(service)));
         }
         return workloads.stream()
                 .map(workload -> new DraftTarget(
                         KubeObjects.name(workload),
-                        "workload: " + YamlText.of(KubeObjects.name(workload)) + elsewhere,
+                        TargetRole.WORKLOAD,
+                        KubeObjects.name(workload),
+                        elsewhere,
                         Optional.of(workload),
                         Optional.of(service)))
                 .toList();
+    }
+
+    /** The pods of an object that no client connects to; empty if it has none. */
+    static Optional<DraftTarget> withoutClient(Yaml object, String namespace) {
+        var name = KubeObjects.name(object);
+        var elsewhere = object.textAt("metadata", "namespace").filter(home -> !home.equals(namespace));
+        return Optional.of(new DraftTarget(
+                        name, TargetRole.WORKLOAD, name, elsewhere, Optional.of(object), Optional.empty()))
+                .filter(any -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object))
+                        || DataOwners.hasOperatorPods(object));
+    }
+
+    /** The target, as the inside of a flow mapping. */
+    String keys() {
+        return keys(role, selected);
+    }
+
+    /** The same for all pods of its owner. */
+    String keysOfOwner() {
+        return keys(TargetRole.WORKLOAD, KubeObjects.name(owner.orElseThrow()));
+    }
+
+    private String keys(TargetRole by, String text) {
+        return by + ": " + YamlText.of(text)
+                + otherNamespace
+                        .map(home -> ", namespace: " + YamlText.of(home))
+                        .orElse("");
+    }
+
+    boolean isLeader() {
+        return role == TargetRole.LEADER;
+    }
+
+    /** Whether its pods have data or roles of their own. The pods of a Deployment with a claim share their data. */
+    boolean isStore() {
+        return isLeader()
+                || owner.filter(DataOwners::holdsData)
+                        .filter(object ->
+                                !is("Deployment") || DataStore.in(object).isPresent())
+                        .isPresent();
+    }
+
+    boolean canRollOut() {
+        return owner.filter(object -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object)))
+                .filter(PodTemplates::replacesItsPods)
+                .isPresent();
     }
 
     /** Whether no other pod can take over. */

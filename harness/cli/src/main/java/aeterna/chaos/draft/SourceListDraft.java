@@ -12,7 +12,6 @@ import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.Checkout;
 import aeterna.chaos.manifest.gitops.GitOps;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.stackfile.TestChanges;
@@ -56,12 +55,8 @@ public record SourceListDraft(
         return remote.containsKey(source) || isLocalChart(source);
     }
 
-    /**
-     * The text of the file.
-     *
-     * @param timers those of a testbed whose stack file names none
-     */
-    public String verifiedText(String schema, Programs programs, NodeTimers timers) {
+    /** The text of the file. */
+    public String verifiedText(String schema, Programs programs, DraftContext context) {
         var paths = sources.stream()
                 .filter(source -> !isChart(source) && !RemoteManifests.isUrl(source))
                 .map(Path::of)
@@ -109,7 +104,7 @@ public record SourceListDraft(
                     Optional.of(deploy.toString()),
                     new CustomManifests(changes.appliedTo(application, namespace)),
                     platform,
-                    timers);
+                    context);
         };
         var logins = DraftLogins.in(ManifestIndex.byNamespace(omissions.appliedTo(application, namespace), namespace)
                 .get(namespace));

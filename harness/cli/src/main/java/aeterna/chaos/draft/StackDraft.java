@@ -5,10 +5,10 @@ import aeterna.chaos.check.PromiseDescriptor;
 import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.DataOwners;
+import aeterna.chaos.custom.deploy.StackWorkloads;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.stackfile.StackFileParser;
@@ -37,11 +37,11 @@ import org.apache.commons.lang3.StringUtils;
  * @param deploy the entries of {@code deploy}, each on a new line, and the keys that belong to it; empty for a running stack
  * @param manifests the objects of the application
  * @param platform the objects of operators and controllers that are deployed before it. Their Services get no clients of their own
- * @param timers those of a testbed whose stack file names none
  */
 public record StackDraft(
-        String name, Optional<String> deploy, CustomManifests manifests, List<Yaml> platform, NodeTimers timers) {
+        String name, Optional<String> deploy, CustomManifests manifests, List<Yaml> platform, DraftContext context) {
     static final String CHECK = "# Check before running: ";
+    private static final String NOT_TESTED = "# Not tested: ";
     private static final String GUESSED = "  # guessed: ";
 
     /** Converts any text to a valid name for a stack, a client or a group with a leader. */
@@ -139,13 +139,19 @@ public record StackDraft(
         var names = new DraftNames(everything);
         var clients = clients(selection, names, clientLines);
         var leaders = leaders(selection, names, clients);
-        var experiments = new DraftExperiments(
-                DraftTarget.of(clients.values(), leaders, namespace),
-                DraftTarget.of(databases(selection, clients), leaders, namespace),
-                namespaces.get(namespace),
-                names,
-                deploy.isPresent(),
-                timers);
+        var targets = DraftTarget.of(applicationFirst(clients), leaders, namespace);
+        var limits = new DraftLimits(namespaces.get(namespace), context.timers());
+        var faults = new DraftFaults(targets, fragile(services), limits, deploy.isPresent());
+        var experiments = deploy.isEmpty()
+                ? DraftExperiments.inExistingCluster(targets, faults)
+                : DraftExperiments.onTestbed(
+                        targets,
+                        DraftTarget.of(databases(selection, clients), leaders, namespace),
+                        new DraftAuditErrors(targets, written(clients), namespace)
+                                .experiments(manifests.objects(), context.topology(), faults),
+                        faults);
+        var times = new DraftTimes(targets, limits.stack(), faults.longest().time());
+        var byName = new DraftDefaultFaults(StackWorkloads.of(manifests.in(namespace), namespace), context.file());
 
         var lines = new ArrayList<String>();
         var hosts = addresses.outside();
@@ -153,7 +159,8 @@ public record StackDraft(
                         routes.bypassed(clients.values()).stream(),
                         new DraftGaps(manifests, namespaces.get(namespace), clients, leaders, !hosts.isEmpty())
                                 .sentences().stream())
-                .forEach(gap -> lines.add("# Not tested: " + gap));
+                .forEach(gap -> lines.add(NOT_TESTED + gap));
+        byName.gaps(experiments.leftOut(), names).forEach(gap -> lines.add(NOT_TESTED + gap));
         hosts.forEach(host -> lines.add(CHECK + host));
         // A running stack has its Secrets, even if the input omits them.
         if (deploy.isPresent()) {
@@ -180,7 +187,7 @@ public record StackDraft(
         deploy.ifPresentOrElse(
                 source -> {
                     lines.addAll(deployLines(source, withOperators));
-                    lines.addAll(experiments.timers());
+                    lines.addAll(times.timers());
                 },
                 () -> lines.add("# There is no 'deploy' key: the stack must already be running."));
         lines.addAll(clientLines);
@@ -189,12 +196,40 @@ public record StackDraft(
             lines.add("leaders:");
             leaders.forEach(leader -> lines.add("  " + YamlText.of(leader.name()) + ": {" + leader.keys() + "}"));
         }
-        lines.addAll(promises(clients, experiments));
-        lines.addAll(experiments.section());
+        lines.addAll(promises(clients, times));
+        lines.addAll(byName.plannedEvents(targets, faults));
+        lines.addAll(experiments.section(names));
         // Comments quote names from the manifests, which may contain anything.
         return lines.stream()
                 .map(line -> line.replaceAll("\\R|\\p{Cntrl}", " ") + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** Users come to an application and not to its store, even if nothing shows which application is the entry point. */
+    private static List<DraftedClient> applicationFirst(Map<String, DraftedClient> clients) {
+        var application = clients.values().stream()
+                .filter(client -> client.mayBeApplication() && !client.pollsMetrics())
+                .limit(1);
+        return Stream.concat(application, clients.values().stream()).distinct().toList();
+    }
+
+    /** The stores, and the workloads that are alone behind a Service. Stopping one of their pods can interrupt requests. */
+    private List<String> fragile(List<DraftService> services) {
+        return Stream.concat(
+                        manifests.objects().stream().filter(DataOwners::holdsData),
+                        services.stream()
+                                .filter(service -> service.replicas() == 1)
+                                .flatMap(service -> service.workloads().stream()))
+                .map(KubeObjects::name)
+                .distinct()
+                .toList();
+    }
+
+    private static Set<Yaml> written(Map<String, DraftedClient> clients) {
+        return clients.values().stream()
+                .filter(DraftedClient::writes)
+                .flatMap(client -> client.owners().stream())
+                .collect(Collectors.toSet());
     }
 
     /** The clients of databases, enabled or not; none unless an application has a client. Caches come last. */
@@ -221,11 +256,11 @@ public record StackDraft(
                 .toList();
     }
 
-    private static List<String> promises(Map<String, DraftedClient> clients, DraftExperiments experiments) {
+    private static List<String> promises(Map<String, DraftedClient> clients, DraftTimes times) {
         var writers = clients.keySet().stream()
                 .filter(client -> clients.get(client).writes())
                 .toList();
-        var limits = Map.of("recoveryTime", experiments.recoveryTime(), "redundancyTime", experiments.redundancyTime());
+        var limits = Map.of("recoveryTime", times.recoveryTime(), "redundancyTime", times.redundancyTime());
         var lines = new ArrayList<>(List.of("promises:"));
         for (var promise : PromiseCatalog.load().all()) {
             var summary = Key.plainText(promise.description()).replaceFirst("(?s)\\.( .*)?$", "");
@@ -246,9 +281,10 @@ public record StackDraft(
     }
 
     /** Adds the {@code clients} section, and returns the enabled clients by name. */
-    private static Map<String, DraftedClient> clients(DraftSelection selection, DraftNames names, List<String> lines) {
+    private Map<String, DraftedClient> clients(DraftSelection selection, DraftNames names, List<String> lines) {
         var clients = selection.clients();
         var omitted = selection.omitted();
+        var hasStores = manifests.objects().stream().anyMatch(DataOwners::holdsData);
         if (clients.isEmpty()) {
             throw new Problem(
                     "the manifests have no Service that a client can use"
@@ -297,6 +333,13 @@ public record StackDraft(
                 }
             }
         }
+        // Without another workload, a page can fail no more than the health path does.
+        applicationFirst(enabled).stream()
+                .limit(1)
+                .filter(any -> (clients.size() > 1 || hasStores) && enabled.size() < StackFile.MAX_CLIENTS)
+                .forEach(entry -> selection.homePage(entry).stream()
+                        .flatMap(page -> page.lines(names.unique("home-", entry.name(), taken)).stream())
+                        .forEach(line -> lines.add("  " + line)));
         omitted.forEach((service, reason) -> lines.add("  # No client for " + service + ": " + reason + "."));
         return enabled;
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExperimentsDraftTest {
-    private static String pods(String kind, String name, int replicas, String container) {
+    static String pods(String kind, String name, int replicas, String container) {
         return """
             apiVersion: apps/v1
             kind: %1$s
@@ -31,14 +31,14 @@ class ExperimentsDraftTest {
             """.formatted(kind, name, replicas, container);
     }
 
-    private static String served(String kind, String name, int replicas, String container) {
+    static String served(String kind, String name, int replicas, String container) {
         return pods(kind, name, replicas, container) + "---\n" + service(name, "app: " + name, "port: 80");
     }
 
     @Test
     void aDaemonSetGetsNoDrain() {
-        assertThat(text(served("Deployment", "web", 2, ""))).contains("drain-node");
-        assertThat(text(served("DaemonSet", "web", 2, ""))).doesNotContain("drain-node");
+        assertThat(text(served("Deployment", "web", 2, ""))).contains("drain-web");
+        assertThat(text(served("DaemonSet", "web", 2, ""))).doesNotContain("drain-web");
     }
 
     @ParameterizedTest
@@ -54,10 +54,8 @@ class ExperimentsDraftTest {
         var manifests = served(kind, "web", replicas, container);
         var file = draft(manifests);
 
-        assertThat(file.experiments().subList(0, 2))
-                .extracting(spec ->
-                        spec.fault().type() + " " + spec.times().recoveryTime().toSeconds())
-                .containsExactly("kill-pod-abruptly " + pod, "power-off-node " + node);
+        assertThat(file.experiment("pod-kill-web").orElseThrow().times().recoveryTime())
+                .hasSeconds(pod);
         assertThat(file.promises().recoveryTime()).hasSeconds(node);
         assertThat(text(manifests)).contains("set recoveryTime " + stock).doesNotContain("Expect BROKEN");
     }
@@ -65,7 +63,7 @@ class ExperimentsDraftTest {
     @Test
     void aPodThatCannotMoveGetsAWarningAndAShortFault() throws IOException {
         var manifests = served("StatefulSet", "web", 1, "");
-        var failure = draft(manifests).experiments().get(1);
+        var failure = draft(manifests).experiment("node-failure-web").orElseThrow();
 
         assertThat(text(manifests)).contains("Expect BROKEN: only one pod serves web");
         assertThat(failure.hold().orElseThrow().minimum())
@@ -118,7 +116,11 @@ class ExperimentsDraftTest {
         var web = served("Deployment", "web", 2, "");
         var database = pods("StatefulSet", "db", 1, "") + "---\n" + service("db", "app: db", "port: 5432");
 
-        assertThat(draft(web, database).experiments().get(2).fault().parameters())
+        assertThat(draft(web, database)
+                        .experiment("in-flight-db")
+                        .orElseThrow()
+                        .fault()
+                        .parameters())
                 .containsEntry("inFlight", "true");
         assertThat(text(web, database)).contains("{workload: db, inFlight: true}", "{recoveryAfterHealing: 60s}");
         assertThat(text(web) + text(database)).doesNotContain("inFlight");

@@ -99,7 +99,7 @@ class ManifestAgreementTest {
             }
             compared++;
             var subject = path + " " + pods.id();
-            var formula = new Configuration(audited, StackDraftTest.TUNED).formula(pods);
+            var formula = new Configuration(audited, StackDraftTest.TUNED.timers()).formula(pods);
             var restarts = formula.after(FailureMode.ABRUPT).most().total().toSeconds() >= 30;
             softly.assertThat(List.of(restarts, text.contains("Only one pod serves " + pods.name() + ",")))
                     .as(subject)
@@ -152,7 +152,7 @@ class ManifestAgreementTest {
         """.formatted(variables));
         var audited = Manifests.of(objects, TOPOLOGY);
         var pods = audited.podControllers().get(0);
-        var floor = new Configuration(audited, StackDraftTest.TUNED)
+        var floor = new Configuration(audited, StackDraftTest.TUNED.timers())
                 .formula(pods)
                 .after(FailureMode.ABRUPT)
                 .least();
@@ -180,7 +180,7 @@ class ManifestAgreementTest {
         metadata: {name: db}
         spec: {instances: 3, postgresql: {synchronous: {method: any, %s}}}
         """.formatted(synchronous));
-        var formula = new Configuration(Manifests.of(List.of(cluster), TOPOLOGY), StackDraftTest.TUNED)
+        var formula = new Configuration(Manifests.of(List.of(cluster), TOPOLOGY), StackDraftTest.TUNED.timers())
                 .formula(cluster)
                 .orElseThrow();
 
@@ -191,7 +191,7 @@ class ManifestAgreementTest {
     @Test
     void floorsTellNamesakesApart() {
         var objects = objects(Path.of("harness/cli/src/test/resources/manifests/autoscaler-of-namesake.yaml"));
-        var table = FloorTable.of(new Configuration(Manifests.of(objects, TOPOLOGY), StackDraftTest.TUNED));
+        var table = FloorTable.of(new Configuration(Manifests.of(objects, TOPOLOGY), StackDraftTest.TUNED.timers()));
 
         assertThat(String.join("\n", table)).contains("Deployment/web in shop", "Deployment/web in admin");
     }

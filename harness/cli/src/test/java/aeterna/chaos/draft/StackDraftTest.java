@@ -9,13 +9,13 @@ import aeterna.chaos.client.TestCertificates;
 import aeterna.chaos.custom.connect.ClientPolicies;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fakes.ExtensionPath;
-import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.stackfile.StackSchemaTest;
 import aeterna.chaos.topology.NodeTimersFile;
+import aeterna.chaos.topology.TopologyFile;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,10 @@ class StackDraftTest {
         return "{name: %s, valueFrom: {secretKeyRef: {name: login, key: %s}}}".formatted(variable, key);
     }
 
-    static final NodeTimers TUNED = new NodeTimersFile(Path.of("kind-config/node-timers.yaml")).read("tuned");
+    static final DraftContext TUNED = new DraftContext(
+            new NodeTimersFile(Path.of("kind-config/node-timers.yaml")).read("tuned"),
+            new TopologyFile(Path.of("kind-config")).read("three-zones"),
+            "stack.yaml");
 
     static String text(String... objects) {
         var manifests = CustomManifests.parse("shop", String.join("\n---\n", objects));
@@ -239,11 +242,11 @@ class StackDraftTest {
 
         assertThat(clients(file))
                 .containsExactly(
-                        "amqp bus:5671/", "https safe:443/ok", "grpc quote:8080/shop.Quotes", "grpc cart:7070/");
+                        "amqp bus:5671/", "https safe:443/ok", "grpc quote:8080/shop.Quotes", "grpc cart:7070/", "https safe:443/");
         assertThat(file.clients())
                 .extracting(client ->
                         client.tls().filter(tls -> tls.get(ClientKeys.VERIFY)).isPresent())
-                .containsExactly(true, false, false, false);
+                .containsExactly(true, false, false, false, false);
         assertThat(file.clients())
                 .extracting(client -> client.tls().isPresent())
                 .containsExactly(true, true, false, true);

@@ -26,7 +26,7 @@ class UncertainClientsDraftTest {
         var backend = served("backend", "port: 8081", "port: 8084");
         var web = served("web", "port: 80", "port: 80");
 
-        assertThat(clients(draft(backend, web))).containsExactly("http web:80/ready");
+        assertThat(clients(draft(backend, web))).containsExactly("http web:80/ready", "http web:80/");
         assertThat(text(backend, web)).contains("Disabled: its pods are probed on another port");
         assertThat(clients(draft(backend))).containsExactly("http backend:8081/");
         assertThat(clients(draft(web, exposed(backend)))).containsExactly("http backend:8081/", "http web:80/ready");

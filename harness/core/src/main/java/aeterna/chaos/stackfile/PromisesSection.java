@@ -89,8 +89,11 @@ final class PromisesSection {
                             "an experiment cannot turn 'noDataLoss' off",
                             "Promise a lossWindow, or state the loss under 'expected'.");
         }
-        var settings = experiment.child("observation", ObservationSection.KEYS).over(observation);
-        return new PromisesSection(catalog, clients, own.over(section), settings, true);
+        return overriddenBy(own, experiment.child("observation", ObservationSection.KEYS));
+    }
+
+    PromisesSection overriddenBy(Section promises, Section settings) {
+        return new PromisesSection(catalog, clients, promises.over(section), settings.over(observation), true);
     }
 
     StackFile.PromisedTimes times() {

@@ -38,6 +38,7 @@ import java.util.Optional;
  * @param objectives the other promises, and the observation settings
  * @param nodeTimers {@code stock} or {@code tuned}; empty for the testbed's default
  * @param experiments the experiments that replace the default faults, in file order; none if the file has no such section
+ * @param plannedEvents the default faults that have promises of their own
  * @param userWork the container clients, background loads and checks
  * @param productionHas the classes, node labels and capacity that a gate may assume
  * @param location the file's name, for messages
@@ -54,6 +55,7 @@ public record StackFile(
         ServiceObjectives objectives,
         Optional<String> nodeTimers,
         List<ExperimentSpec> experiments,
+        Optional<PlannedEvents> plannedEvents,
         UserWork userWork,
         List<String> productionHas,
         String location) {
@@ -97,6 +99,7 @@ public record StackFile(
                 objectives,
                 nodeTimers,
                 experiments,
+                plannedEvents,
                 userWork,
                 productionHas,
                 location);
@@ -108,6 +111,15 @@ public record StackFile(
 
     public List<Promise> promisesOf(ExperimentSpec experiment) {
         return experiment.replaced(allPromises(experiment.times(), experiment.objectives()));
+    }
+
+    /** The promises that the default faults of that name may have. */
+    List<Promise> promisesOfDefault(String fault) {
+        return plannedEvents
+                .filter(planned -> planned.faults().stream()
+                        .anyMatch(listed -> FaultCatalog.kind(listed.text()).equals(FaultCatalog.kind(fault))))
+                .map(planned -> allPromises(planned.times(), planned.objectives()))
+                .orElseGet(this::allPromises);
     }
 
     /** All promises of the file. They apply to every fault, unless an experiment has its own. */
@@ -160,6 +172,28 @@ public record StackFile(
                 location,
                 "has invalid entries under 'expected'",
                 "`./chaos list --stack FILE` lists the stack's faults.");
+    }
+
+    /**
+     * Rejects entries of {@code plannedEvents} that would have no effect.
+     *
+     * @param faults the names of the default faults and of their kinds
+     */
+    public void requirePlannedAmong(Collection<String> faults) {
+        var errors = new ValidationErrors();
+        plannedEvents.stream()
+                .flatMap(planned -> planned.faults().stream())
+                .filter(fault -> !faults.contains(fault.text()))
+                .forEach(fault -> errors.add(
+                        fault,
+                        "'" + fault.text() + "' is no default fault of this stack",
+                        experiment(fault.text()).isPresent()
+                                ? "Set the promises in that experiment."
+                                : Nearest.remedy(fault.text(), faults)));
+        errors.throwIfAny(
+                location,
+                "has invalid entries under 'plannedEvents'",
+                "`./chaos list faults --stack FILE` lists the stack's faults.");
     }
 
     /** Every client reads during a fault. One that is listed under {@code noDataLoss}, or has a {@code write}, also writes. */

@@ -35,6 +35,7 @@ public final class StackFileParser {
             "load",
             "checks",
             "experiments",
+            "plannedEvents",
             "expected",
             "clientTimeout");
 
@@ -84,13 +85,16 @@ public final class StackFileParser {
         var section = evidence.flatMap(all -> errors.reading(() -> PromisesSection.of(file, all)));
         var promises = section.flatMap(read -> errors.reading(read::times));
         var objectives = section.flatMap(read -> errors.reading(() -> read.objectives(file.has("leaders"))));
+        var inherited = section.filter(read -> promises.isPresent() && objectives.isPresent());
+        var planned = inherited.flatMap(all -> file.find("plannedEvents")
+                .flatMap(value -> errors.reading(() -> PlannedEvents.read(value, all, file.has("leaders")))));
         var experimentsSection = new ExperimentsSection(
                 file.find("leaders")
                         .filter(Yaml::isMapping)
                         .flatMap(groups -> errors.reading(groups::map))
                         .orElse(Map.of())
                         .keySet(),
-                section.filter(read -> promises.isPresent() && objectives.isPresent()),
+                inherited,
                 errors);
         var experiments = new ArrayList<ExperimentSpec>();
         errors.attempt(
@@ -128,6 +132,7 @@ public final class StackFileParser {
                 objectives.orElseThrow(),
                 timers.orElseThrow(),
                 experiments,
+                planned,
                 userWork,
                 assumed.orElseThrow(),
                 root.file());
@@ -136,7 +141,7 @@ public final class StackFileParser {
                 one.expectation(),
                 stack.experiment(FaultCatalog.currentName(one.fault().text()))
                         .map(stack::promisesOf)
-                        .orElseGet(stack::allPromises),
+                        .orElseGet(() -> stack.promisesOfDefault(one.fault().text())),
                 ImplicitChecks.IDS)));
         throwIfAny();
         return stack;

@@ -66,6 +66,7 @@ public class StackSchemaTest {
                 Arguments.of("experiments", EXPERIMENT, ExperimentsSection.KEYS),
                 Arguments.of(
                         "blastRadius", EXPERIMENT + ".blastRadius.properties", ExperimentsSection.BLAST_RADIUS_KEYS),
+                Arguments.of("plannedEvents", "properties.plannedEvents.properties", PlannedEvents.KEYS),
                 Arguments.of("observation", "properties.observation.properties", ObservationSection.KEYS));
     }
 

@@ -22,11 +22,15 @@ public final class AnswerTraits {
     /** The traits of the answer to a poll or a write. Those that the request's {@code expect} replaces are left out. */
     public static Set<String> of(HttpStep request, HttpAnswer answer) {
         var traits = new LinkedHashSet<String>();
+        var usual = request.expect().filter(HttpStep.ResponseCheck::usualStatus).isPresent();
+        if (usual) {
+            traits.add("status " + answer.status());
+        }
         // A form reports success and failure with the same status.
         if (request.expect().filter(check -> !check.headers().isEmpty()).isEmpty()) {
             answer.redirect().ifPresent(target -> traits.add("a redirect to " + withoutIds(target)));
         }
-        if (request.expect().isEmpty()) {
+        if (request.expect().isEmpty() || usual) {
             var json = answer.json();
             traits.addAll(withKeys(answer, json));
             Stream.of("data", "result")

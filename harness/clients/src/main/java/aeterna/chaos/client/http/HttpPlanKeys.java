@@ -21,8 +21,17 @@ public final class HttpPlanKeys {
     static final List<Placeholder> KEY_FORMS =
             List.of(Placeholder.ID, Placeholder.UUID, Placeholder.INT, Placeholder.LETTERS);
 
-    static final Key<HttpStep.ResponseCheck> EXPECT = HttpStepKeys.expect(
-            599, HttpProtocol.template(Placeholder.ID), "The expected response to a GET of the path.");
+    private static final ValueType<HttpStep.ResponseCheck> RESPONSE =
+            HttpStepKeys.expect(599, HttpProtocol.template(Placeholder.ID));
+    static final Key<HttpStep.ResponseCheck> EXPECT = Key.optional(
+            "expect",
+            ValueType.custom(
+                            "`usual`",
+                            "{'const': 'usual'}",
+                            value -> value.is("usual") ? HttpStep.ResponseCheck.USUAL : RESPONSE.read(value))
+                    .orMapping(RESPONSE),
+            "The expected response to a GET of the path. `usual` accepts the status from before the fault, such as a redirect or 404,"
+                    + " but never 429 or 5xx.");
     static final Key<?> LOGIN = Key.optional(
             "login",
             ValueType.listOf(HttpStepKeys.REQUEST).named("requests"),
@@ -45,7 +54,7 @@ public final class HttpPlanKeys {
             "The request that returns a written record, or a list that has it. Without `write`, it replaces the GET of the path.");
     static final Key<HttpStep.ResponseCheck> NOT_FOUND = Key.optional(
             "notFound",
-            EXPECT.type(),
+            RESPONSE,
             "The response to `read` for a missing record, if it is an error other than 404 or 410.");
     static final Key<String> STORED = Key.optional(
             "stored",

@@ -30,9 +30,21 @@ public record HttpStep(
      *
      * @param without text that the body must not contain
      * @param headers a pattern that each of these headers must contain
+     * @param usualStatus whether any status that the service gave before the fault counts, except for 429 and 5xx
      */
-    public record ResponseCheck(ExpectedAnswer answer, Optional<String> without, Map<String, Pattern> headers) {
+    public record ResponseCheck(
+            ExpectedAnswer answer, Optional<String> without, Map<String, Pattern> headers, boolean usualStatus) {
+
+        static final ResponseCheck USUAL = new ResponseCheck(ExpectedAnswer.SUCCESS, Optional.empty(), Map.of(), true);
+
+        ResponseCheck(ExpectedAnswer answer, Optional<String> without, Map<String, Pattern> headers) {
+            this(answer, without, headers, false);
+        }
+
         Optional<String> mismatch(HttpAnswer got, String key) {
+            if (usualStatus && got.status() < 500 && got.status() != 429) {
+                return Optional.empty();
+            }
             return answer.mismatch(got.status(), got.body(), key)
                     .or(() -> without.filter(text -> got.body().contains(Placeholder.fill(text, key)))
                             .map(text -> "expected no '" + text + "' in the body, got "

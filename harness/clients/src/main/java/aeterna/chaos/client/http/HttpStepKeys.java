@@ -45,7 +45,7 @@ final class HttpStepKeys {
     private static final Key<Map<String, String>> HEADERS =
             Key.optional("headers", ValueType.mapOf(SCALAR), "Headers for this request only.");
     private static final Key<ResponseCheck> EXPECT =
-            expect(399, HttpProtocol.template(Placeholder.values()), "The expected response.");
+            Key.optional("expect", expect(399, HttpProtocol.template(Placeholder.values())), "The expected response.");
 
     private static final Key<Capture> JSON_PATH =
             Key.optional("jsonpath", ValueType.text().map(Capture::jsonPath), "A JSONPath.");
@@ -216,7 +216,7 @@ final class HttpStepKeys {
                 .orElseGet(() -> source.orElseGet(Capture::body).matching(keys.get(REGEX)));
     }
 
-    static Key<ResponseCheck> expect(int maxStatus, ValueType<String> text, String description) {
+    static ValueType<ResponseCheck> expect(int maxStatus, ValueType<String> text) {
         var status = Key.optional(
                 "status",
                 ValueType.integer(200, maxStatus).named("200 to " + maxStatus),
@@ -236,13 +236,10 @@ final class HttpStepKeys {
                                 "Write expect: {status: 200, body: TEXT}. Either key is optional.");
                     }
                 });
-        return Key.optional(
-                "expect",
-                type.map(expect -> new ResponseCheck(
-                        new ExpectedAnswer(
-                                expect.find(status).orElse(0), expect.find(body).orElse("")),
-                        expect.find(without),
-                        expect.find(header).orElse(Map.of()))),
-                description);
+        return type.map(expect -> new ResponseCheck(
+                new ExpectedAnswer(
+                        expect.find(status).orElse(0), expect.find(body).orElse("")),
+                expect.find(without),
+                expect.find(header).orElse(Map.of())));
     }
 }

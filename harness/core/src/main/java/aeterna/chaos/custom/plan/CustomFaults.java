@@ -88,7 +88,7 @@ public final class CustomFaults implements StackFaults {
     }
 
     private List<AimedFault> offered(StackWorkloads workloads, Topology topology, boolean killsProcesses) {
-        checkExpectations(workloads);
+        checkNames(workloads);
         return declared.before(new DefaultFaults(file, manifests, workloads, existingCluster)
                 .generate(topology.zones().size() > 1, killsProcesses));
     }
@@ -100,12 +100,13 @@ public final class CustomFaults implements StackFaults {
                 .generate(topology.zones().size() > 1, true));
     }
 
-    /** Refuses expected verdicts of unknown faults. One file serves testbeds and existing clusters, so a fault of either may be named. */
-    private void checkExpectations(StackWorkloads workloads) {
-        if (file.expected().isEmpty()) {
+    /** Refuses settings for unknown faults. One file serves testbeds and existing clusters, so a fault of either may be named. */
+    private void checkNames(StackWorkloads workloads) {
+        if (file.expected().isEmpty() && file.plannedEvents().isEmpty()) {
             return;
         }
         var names = new TreeSet<String>();
+        var defaults = new TreeSet<String>();
         for (var existing : List.of(false, true)) {
             for (var fault :
                     declared.before(new DefaultFaults(file, manifests, workloads, existing).generate(true, true))) {
@@ -115,10 +116,14 @@ public final class CustomFaults implements StackFaults {
                 fault.names().stream()
                         .filter(name -> stored.contains(name) || stored.contains(FaultCatalog.storedName(name)))
                         .forEach(names::add);
+                if (!fault.declared()) {
+                    defaults.addAll(fault.names());
+                }
             }
         }
         names.add(UpgradePlan.NAME);
         file.requireExpectedAmong(names);
+        file.requirePlannedAmong(defaults);
     }
 
     @Override
@@ -147,7 +152,16 @@ public final class CustomFaults implements StackFaults {
 
     @Override
     public Experiment experiment(AimedFault aimed, ComponentStack stack) {
-        return experiment(declared.entry(aimed), aimed, (OwnStack) stack);
+        return experiment(entry(aimed), aimed, (OwnStack) stack);
+    }
+
+    /** Empty for a fault that has the file's own promises. */
+    private Optional<ExperimentSpec> entry(AimedFault fault) {
+        return declared.entry(fault)
+                .or(() -> file.plannedEvents()
+                        .filter(planned -> planned.includes(fault.names()))
+                        .map(planned -> ExperimentSpec.inheriting(
+                                fault.name(), fault.spec(), planned.times(), planned.objectives())));
     }
 
     private Experiment experiment(Optional<ExperimentSpec> spec, AimedFault aimed, OwnStack stack) {
@@ -179,14 +193,16 @@ public final class CustomFaults implements StackFaults {
 
     /** About how long the fault's experiment takes with its promises, if it is HELD. */
     public Duration expectedTime(AimedFault fault) {
-        var spec = declared.entry(fault);
+        var spec = entry(fault);
+        var objectives = spec.map(ExperimentSpec::objectives).orElse(file.objectives());
         var usual = FaultBuilder.unaimed().build(fault.spec()) instanceof HeldFault
                 ? DeclaredExperiments.USUAL_HOLD
                 : Hold.oneShot();
         return ExperimentTime.of(
                 hold(fault).orElse(usual),
                 spec.map(ExperimentSpec::times).orElse(file.promises()).recoveryTime(),
-                spec.map(ExperimentSpec::objectives).orElse(file.objectives()).judging());
+                objectives.promises().stream().anyMatch(promise -> promise.id().equals("errorRate")),
+                objectives.judging());
     }
 
     @Override

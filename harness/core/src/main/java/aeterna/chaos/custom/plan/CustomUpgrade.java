@@ -8,6 +8,7 @@ import aeterna.chaos.custom.deploy.VersionChange;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.VersionStep;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
@@ -88,11 +89,7 @@ final class CustomUpgrade implements UpgradePlan {
     private Optional<String> keptPods() {
         return release.manifests().objects().stream()
                 .filter(object -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object)))
-                .filter(workload -> workload.isTrue("spec", "paused")
-                        || workload.is("OnDelete", "spec", "updateStrategy", "type")
-                        || workload.numberAt("spec", "updateStrategy", "rollingUpdate", "partition")
-                                        .orElse(0)
-                                > 0)
+                .filter(workload -> !PodTemplates.replacesItsPods(workload))
                 .findFirst()
                 .map(workload -> KubeObjects.title(workload)
                         + " does not replace its pods by itself: it is paused, or its update strategy is OnDelete"

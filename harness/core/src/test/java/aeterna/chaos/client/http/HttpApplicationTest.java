@@ -301,6 +301,34 @@ class HttpApplicationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "200, 200, true",
+        "404, 404, true",
+        "302, 302, true",
+        "200, 404, false",
+        "302, 200, false",
+        "401, 503, false"
+    })
+    void theUsualStatusIsTheOneFromBeforeTheFault(int before, int later, boolean served) throws Exception {
+        connect("expect: usual");
+        application = any -> answer(before, "");
+        for (var request = 0; request < 5; request++) {
+            assertThat(session.read(WITHIN).error()).isEmpty();
+        }
+        session.endBaseline(notices::put);
+        application = any -> answer(later, "");
+        assertThat(session.read(WITHIN).error().isEmpty()).isEqualTo(served);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {429, 500, 503})
+    void aServerErrorIsNeverUsual(int status) throws Exception {
+        connect("expect: usual");
+        application = any -> answer(status, "");
+        assertThat(session.read(WITHIN).error()).contains("HTTP " + status);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {BY_ID, WRITE + "}, read: '/items?title=${id}'"})
     void aFieldThatBecomesNullIsDamage(String requests) throws Exception {
         baseline(LOGIN + requests);

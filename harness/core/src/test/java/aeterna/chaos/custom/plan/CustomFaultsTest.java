@@ -31,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -211,5 +212,54 @@ class CustomFaultsTest {
         assertThatThrownBy(() -> selection.requireNodes(faults, planned, upstream::contains))
                 .isInstanceOfSatisfying(
                         Problem.class, refusal -> assertThat(refusal.remedy()).contains("--image-source local-node"));
+    }
+
+    private void plan(String plannedEvents, String more) throws IOException {
+        file = StackFile.read(Files.writeString(folder.resolve("stack.yaml"), """
+            stack: aeterna
+            deploy: {manifests: .}
+            clients: {web: {tcp: "app:80"}}
+            promises: {recoveryTime: 30s, redundancyTime: 3m}
+            plannedEvents: %s
+            %s
+            """.formatted(plannedEvents, more)));
+        faults = new CustomFaults(file, manifests, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "roll-out[app], 5, true",
+        "drain-node, 5, true",
+        "drain-node[app], 5, true",
+        "kill-pod-gracefully[app], 30, false",
+        "power-off-node, 30, false"
+    })
+    void onlyThePlannedEventsGetTheirPromises(String name, long seconds, boolean errorRate) throws IOException {
+        plan(
+                "{faults: ['roll-out[app]', drain-node], promises: {recoveryTime: 5s, errorRate: 1%}}",
+                "expected: {roll-out: 'BROKEN (errorRate): no preStop hook'}");
+        var promises = faults.experiment(named(name).on(faults, testbed).get(0), stack())
+                .promises();
+
+        assertThat(promises.get(0).limit().orElseThrow()).hasSeconds(seconds);
+        assertThat(promises.stream().anyMatch(promise -> promise.id().equals("errorRate")))
+                .isEqualTo(errorRate);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {faults: "roll-out[ap]", promises: {errorRate: 1%}} | is no default fault
+        {faults: mine, promises: {errorRate: 1%}}           | is no default fault
+        {faults: [], promises: {errorRate: 1%}}             | is empty
+        {faults: roll-out, promises: {noDataLoss: web}}     | noDataLoss
+        {faults: roll-out}                                  | promises
+        """)
+    void plannedEventsWithoutEffectAreRefused(String plannedEvents, String message) {
+        assertThatThrownBy(() -> {
+                    plan(plannedEvents, "experiments: {mine: {fault: {roll-out: {workload: app}}}}");
+                    DEFAULT.on(faults, testbed);
+                })
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining(message);
     }
 }
