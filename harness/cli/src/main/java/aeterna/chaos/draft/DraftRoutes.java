@@ -79,8 +79,14 @@ final class DraftRoutes {
         return byService.getOrDefault(service, List.of()).stream().anyMatch(rule -> rule.matches("/"));
     }
 
+    /** The client that reaches the port as users do, as far as the manifests allow. */
+    DraftedClient client(DraftPort port, ClientDraft direct) {
+        return through(port, direct)
+                .orElseGet(() -> new DraftedClient(withRoutedPath(port, direct), port.service(), Optional.empty()));
+    }
+
     /** A direct client whose root path is only a guess asks for a path that a route sends to the port instead. */
-    ClientDraft withRoutedPath(DraftPort port, ClientDraft direct) {
+    private ClientDraft withRoutedPath(DraftPort port, ClientDraft direct) {
         var settings = new ArrayList<>(direct.settings());
         var address = settings.get(0);
         if (!address.comment().isEmpty() && address.value().equals(YamlText.of(port.address() + "/"))) {
@@ -95,7 +101,7 @@ final class DraftRoutes {
     }
 
     /** The client that reaches the port as users do, in place of the direct one. A rule that routes the direct client's path is best. */
-    Optional<DraftedClient> through(DraftPort port, ClientDraft direct) {
+    private Optional<DraftedClient> through(DraftPort port, ClientDraft direct) {
         if (!direct.protocol().name().matches("https?")) {
             return Optional.empty();
         }
@@ -109,7 +115,7 @@ final class DraftRoutes {
                     var known = request(rule, wanted);
                     var certain = known.isPresent()
                             && direct.settings().get(0).comment().isEmpty();
-                    var draft = client(listener, rule, known.orElse(rule.path()), certain);
+                    var draft = entering(listener, rule, known.orElse(rule.path()), certain);
                     return new DraftedClient(
                             draft,
                             port.service(),
@@ -138,7 +144,7 @@ final class DraftRoutes {
         return route.textsAt("metadata", "annotations").keySet().stream().anyMatch(key -> key.matches(RESTRICTS));
     }
 
-    private ClientDraft client(Listener listener, RouteRule rule, String path, boolean certain) {
+    private ClientDraft entering(Listener listener, RouteRule rule, String path, boolean certain) {
         var host = rule.host()
                 .or(listener::host)
                 .map(name -> name.replaceFirst("^\\*", "www"))

@@ -9,11 +9,9 @@ import aeterna.chaos.custom.connect.NodePortClaims;
 import aeterna.chaos.custom.connect.ServiceRouting;
 import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.draft.DraftedClient.Entrance;
-import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
-import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -251,7 +249,7 @@ final class DraftSelection {
         var reason = exclusion.apply(port).or(() -> readOnly(service, draft)).or(() -> duplicate(port));
         if (reason.isEmpty()) {
             podsOf(port.service()).forEach(pods -> ManifestIndex.append(chosen, pods, port));
-            var client = routed(port, draft);
+            var client = DraftPages.withAnyStatusIfGuessed(routes.client(port, draft));
             ports.put(client, port);
             clients.add(obstacle(client, client.entrance().map(Entrance::port).orElse(port))
                     .map(client::blockedBy)
@@ -260,38 +258,9 @@ final class DraftSelection {
         return reason;
     }
 
-    private DraftedClient routed(DraftPort port, ClientDraft direct) {
-        return routes.through(port, direct)
-                .orElse(new DraftedClient(routes.withRoutedPath(port, direct), port.service(), Optional.empty()));
-    }
-
-    /**
-     * A second client for an application whose own one polls a health path. It asks for the page that users come to, whose status the
-     * manifests do not show.
-     */
+    /** A second client for an application whose own one polls a health path. */
     Optional<ClientDraft> homePage(DraftedClient client) {
-        return Optional.ofNullable(ports.get(client))
-                .filter(any -> client.draft().match() == PortMatch.WEB_PROBE
-                        && !client.pollsMetrics()
-                        && client.owners().stream()
-                                .allMatch(owner -> DataStore.in(owner).isEmpty()))
-                .map(port -> routed(port, atPage(port.client(), YamlText.of(port.address() + "/")))
-                        .draft())
-                .filter(page -> !address(page).equals(address(client.draft())))
-                .map(page -> atPage(page, address(page)).withYaml("expect", "usual"));
-    }
-
-    private static String address(ClientDraft client) {
-        return client.settings().get(0).value();
-    }
-
-    private static ClientDraft atPage(ClientDraft client, String address) {
-        var keys = new ArrayList<>(client.settings());
-        keys.set(
-                0,
-                new ClientDraft.DraftKey(
-                        keys.get(0).key(), address, "  # guessed: a page that uses the other workloads"));
-        return new ClientDraft(client.protocol(), client.service(), keys, Optional.empty(), client.match());
+        return Optional.ofNullable(ports.get(client)).flatMap(port -> DraftPages.home(client, port, routes));
     }
 
     private boolean isOnlyPortOfFrontEnd(DraftPort port) {

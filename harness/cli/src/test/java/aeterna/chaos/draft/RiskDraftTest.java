@@ -182,7 +182,13 @@ class RiskDraftTest {
 
         assertThat(StackDraftTest.clients(draft(web, MAIL)))
                 .containsExactly("http web:80/ready", "http mail:80/", "http web:80/");
-        assertThat(text(web, MAIL)).contains("expect: usual");
-        assertThat(text(web) + text(WEB, MAIL)).doesNotContain("expect: usual");
+        assertThat(text(web, MAIL)).containsPattern("home-web:\\s+http: .*\\s+expect: usual");
+        assertThat(text(web) + text(WEB, MAIL)).doesNotContain("home-web");
+    }
+
+    @Test
+    void onlyAGuessedPathMayHaveAnyStatus() {
+        assertThat(text(WEB)).contains("expect: usual");
+        assertThat(text(served("Deployment", "web", 3, PROBED))).doesNotContain("expect");
     }
 }

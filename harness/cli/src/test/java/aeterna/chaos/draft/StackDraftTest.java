@@ -242,14 +242,18 @@ class StackDraftTest {
 
         assertThat(clients(file))
                 .containsExactly(
-                        "amqp bus:5671/", "https safe:443/ok", "grpc quote:8080/shop.Quotes", "grpc cart:7070/", "https safe:443/");
+                        "amqp bus:5671/",
+                        "https safe:443/ok",
+                        "grpc quote:8080/shop.Quotes",
+                        "grpc cart:7070/",
+                        "https safe:443/");
         assertThat(file.clients())
                 .extracting(client ->
                         client.tls().filter(tls -> tls.get(ClientKeys.VERIFY)).isPresent())
                 .containsExactly(true, false, false, false, false);
         assertThat(file.clients())
                 .extracting(client -> client.tls().isPresent())
-                .containsExactly(true, true, false, true);
+                .containsExactly(true, true, false, true, true);
     }
 
     @Test
