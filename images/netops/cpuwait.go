@@ -127,6 +127,8 @@ type waitSampler struct {
 	at, elapsed      int64
 	ticks            cpuTicks
 	throttledPods    map[string]int64
+	// usedByPods is in CPUs.
+	usedByPods float64
 }
 
 func newWaitSampler(proc string) *waitSampler {
@@ -136,7 +138,7 @@ func newWaitSampler(proc string) *waitSampler {
 // sample reports on the time since the last call. The first call only reads the counters, and its report means nothing.
 func (s *waitSampler) sample(now int64) waitReport {
 	report := waitReport{BeganNanos: s.at, EndedNanos: now, Pods: map[string]int64{}, Daemons: map[string]int64{}}
-	s.at, s.elapsed, s.throttledPods = now, now-s.at, nil
+	s.at, s.elapsed, s.throttledPods, s.usedByPods = now, now-s.at, nil, 0
 	s.before, s.counters = s.counters, make(map[string]int64, len(s.counters))
 	ticks := readCPUTicks(s.proc)
 	shares := ticks.since(s.ticks)
@@ -179,6 +181,8 @@ func (s *waitSampler) waitOutsidePods(cgroup string, throttled int64, pods map[s
 			continue
 		}
 		uid := strings.ReplaceAll(found[1], "_", "-")
+		used, _ := s.usedCPUs(child)
+		s.usedByPods += used
 		podWait, limited := s.podWait(child)
 		if podWait = s.significant(podWait - throttled); podWait > 0 {
 			pods[uid] = podWait

@@ -16,6 +16,8 @@ type hostLoad struct {
 	Idle float64 `json:"idle"`
 	// Nodes is the number of CPUs that the nodes used.
 	Nodes float64 `json:"nodes"`
+	// Pods is the part of that which their pods used.
+	Pods float64 `json:"pods"`
 }
 
 // nodeWait is how long the tasks of one node waited for a CPU, for any reason.
@@ -43,7 +45,7 @@ func (n nodeWait) longest() int64 {
 func (s *waitSampler) addHostWaits(report *waitReport, nodes []nodeWait, cpus int, utilisation float64) {
 	busy := float64(cpus) * utilisation
 	if cpus > 0 && !slices.ContainsFunc(nodes, func(node nodeWait) bool { return !node.counted }) {
-		report.Host = &hostLoad{CPUs: cpus, Demand: busy, Idle: float64(cpus) - busy}
+		report.Host = &hostLoad{CPUs: cpus, Demand: busy, Idle: float64(cpus) - busy, Pods: s.usedByPods}
 	}
 	for _, node := range nodes {
 		share := 1.0

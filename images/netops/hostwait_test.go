@@ -91,3 +91,11 @@ func TestTheNodesUsageExcludesOtherPrograms(t *testing.T) {
 		t.Errorf("got %+v, want 0.75 CPUs for the nodes", report.Host)
 	}
 }
+
+func TestThePodsUsageIsReported(t *testing.T) {
+	for version := 1; version <= 2; version++ {
+		if host := oneBusySecond(t, version, 250, 0, "").Host; host.Pods != 0.25 {
+			t.Errorf("cgroup v%d: got %+v, want 0.25 CPUs for the pods", version, host)
+		}
+	}
+}

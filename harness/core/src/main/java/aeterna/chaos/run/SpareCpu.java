@@ -17,7 +17,7 @@ import org.apache.commons.lang3.ObjectUtils;
 /** Reads from a history whether the host had CPU to spare. */
 public final class SpareCpu {
     /** The idle CPUs that a failover needs. */
-    static final double NEEDED = 0.7;
+    private static final double NEEDED = 0.7;
 
     /** What it gets at the full rates, because their backlog competes with it. */
     private static final double AT_FULL_RATES = 1;
@@ -25,11 +25,14 @@ public final class SpareCpu {
     /** The same at half the rates. A second halving lengthens the experiment, so it has to be more necessary. */
     private static final double AT_HALF_RATES = 0.9;
 
-    /** With fewer idle CPUs, the host does not even carry the load. */
+    /** With fewer idle CPUs, requests wait for the host. */
     private static final double SATURATED = 0.1;
 
     /** About what the clients use in addition when their rates are doubled. */
     private static final double DOUBLING = 0.25;
+
+    /** A halving that frees fewer CPUs would only make the clients see less. */
+    private static final double WORTH_FREEING = 0.15;
 
     private static final Duration RECENT = Duration.ofSeconds(10);
     private static final int LEAST_SAMPLES = 3;
@@ -40,25 +43,48 @@ public final class SpareCpu {
     private SpareCpu() {}
 
     /** The shortage in the last seconds; empty if a failover has enough CPU, or the host is not measured. */
-    static Optional<RunEvent.CpuShortage> shortage(History history, long now, double wanted, ShortageResponse planned) {
+    static Optional<RunEvent.CpuShortage> shortage(History history, long now, Experiment experiment, LoadLevel load) {
         var loads = loadsBefore(history, now);
         if (loads.size() < LEAST_SAMPLES) {
             return Optional.empty();
         }
+        var users = users(loads);
+        var lowers = load.mayFall() && users.map(SpareCpu::halvingMatters).orElse(true);
+        // The higher demand only lowers the load. It never makes a host count as overloaded.
+        var wanted = lowers ? wanted(experiment, load.percent()) : NEEDED;
         // A median would hide a stack that saturates the host every few seconds.
-        var idle = loads.stream().mapToDouble(SpareCpu::idle).average().orElseThrow();
+        var idle = mean(loads, SpareCpu::idle);
         if (idle >= wanted) {
             return Optional.empty();
         }
         var cpus = loads.get(0).cpus();
         var needed = Math.max(cpus + 1, (int) Math.ceil(median(loads, RunEvent.HostLoad::demand) + wanted));
-        // A host that carries the lowest load can still show that a promise is kept.
-        var response = planned == ShortageResponse.REFUSE && idle >= SATURATED ? ShortageResponse.PROCEED : planned;
-        return Optional.of(new RunEvent.CpuShortage(now, cpus, idle, needed, response));
+        return Optional.of(new RunEvent.CpuShortage(
+                now, cpus, idle, needed, lowers ? load.onShortage() : ShortageResponse.PROCEED, users));
+    }
+
+    /** The daemons and other programs use the same CPU time at any request rate. */
+    private static boolean halvingMatters(RunEvent.CpuUsers users) {
+        return (users.pods() + users.harness()) / 2 >= WORTH_FREEING;
+    }
+
+    private static Optional<RunEvent.CpuUsers> users(List<RunEvent.HostLoad> loads) {
+        var all = loads.stream().flatMap(load -> load.users().stream()).toList();
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RunEvent.CpuUsers(
+                        mean(all, RunEvent.CpuUsers::pods),
+                        mean(all, RunEvent.CpuUsers::daemons),
+                        mean(all, RunEvent.CpuUsers::harness),
+                        mean(all, RunEvent.CpuUsers::others)));
+    }
+
+    private static <T> double mean(List<T> samples, ToDoubleFunction<T> value) {
+        return samples.stream().mapToDouble(value).average().orElseThrow();
     }
 
     /** The idle CPUs that an experiment wants before rates of that percentage are halved. */
-    static double wanted(Experiment experiment, int percent) {
+    private static double wanted(Experiment experiment, int percent) {
         var fault = experiment.fault().hostCpus();
         return percent == ExperimentConditions.FULL_RATE
                 ? AT_FULL_RATES + fault

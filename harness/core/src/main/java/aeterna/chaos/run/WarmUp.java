@@ -54,7 +54,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
         if (!experiment.hasSurge()) {
             guard.until(
                     timeout(!load.mayFall() && previous.hadSpareCpu() ? PASSING_SHORTAGE : START_UP),
-                    () -> shortage().isEmpty());
+                    () -> shortage().map(WarmUp::isNotWorthWaitingFor).orElse(true));
         }
         requireSpareCpu();
         awaitCalm(started, previous);
@@ -69,26 +69,23 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
     }
 
     private Optional<RunEvent.CpuShortage> shortage() {
-        return SpareCpu.shortage(notes.history(), time.nanos(), wantedCpus(), load.onShortage());
+        return SpareCpu.shortage(notes.history(), time.nanos(), experiment, load);
     }
 
-    /** The higher demand only lowers the load. It never makes a host count as overloaded. */
-    private double wantedCpus() {
-        return load.mayFall() ? SpareCpu.wanted(experiment, load.percent()) : SpareCpu.NEEDED;
+    /** The start of the stack and of the clients passes. Other programs may keep a host busy all day. */
+    private static boolean isNotWorthWaitingFor(RunEvent.CpuShortage shortage) {
+        return shortage.response() == RunEvent.ShortageResponse.PROCEED
+                && shortage.users().filter(RunEvent.CpuUsers::mostlyOthers).isPresent();
     }
 
     /** Decided before the injection, so that the load cannot depend on the outcome. */
     private void requireSpareCpu() throws InconclusiveException {
         var shortage = shortage();
         shortage.ifPresent(notes::record);
-        Optional<String> stop = shortage.flatMap(found -> switch (found.response()) {
-            case LOWER, AWAIT_REFERENCE -> Optional.of("the load is too high for this host: ");
-            case REFUSE -> Optional.of("this host cannot carry the lowest useful load: ");
-            case PROCEED -> Optional.empty();
-        });
-        if (stop.isPresent()) {
+        if (shortage.isPresent() && shortage.get().response() != RunEvent.ShortageResponse.PROCEED) {
             throw new InconclusiveException(
-                    Reason.OVERLOADED, stop.get() + shortage.orElseThrow().statement());
+                    Reason.OVERLOADED,
+                    "the load is too high for this host: " + shortage.get().statement());
         }
     }
 
@@ -193,6 +190,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
         return notes.history()
                 .last(Entry.Saturated.class)
                 .filter(last -> last.at() >= now - RESTED.toNanos())
+                .filter(any -> shortage().filter(WarmUp::isNotWorthWaitingFor).isEmpty())
                 .map(last -> "the testbed's host had no idle CPU");
     }
 

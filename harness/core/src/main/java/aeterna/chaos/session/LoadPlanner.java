@@ -52,7 +52,7 @@ final class LoadPlanner {
         return level(
                 setting,
                 percent,
-                percent > ExperimentConditions.LOWEST_FITTED_RATE ? ShortageResponse.LOWER : ShortageResponse.REFUSE);
+                percent > ExperimentConditions.LOWEST_FITTED_RATE ? ShortageResponse.LOWER : ShortageResponse.PROCEED);
     }
 
     /** The load that the attempt with that setting had. */

@@ -13,7 +13,6 @@ import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.RunEvent.ShortageResponse;
@@ -61,6 +60,7 @@ class LoadFittingTest {
     private int running;
     private long busyUntil;
     private double burst;
+    private double others;
 
     @BeforeEach
     void assemble() {
@@ -110,13 +110,16 @@ class LoadFittingTest {
     private Result run(double cpus, UnaryOperator<Experiment> change) {
         rig.observers.add(recorder -> rig.time.every(ofSeconds(1), ofSeconds(1), () -> {
             var clients = cpus + (rig.time.nanos() / ofSeconds(1).toNanos() % 3 == 0 ? burst : 0);
-            var demand = (rig.time.nanos() < busyUntil ? 2 : 0.5) + clients * running / 100;
+            var demand = (rig.time.nanos() < busyUntil ? 2 : 0.5) + clients * running / 100 + others;
+            var users = Optional.of(new RunEvent.CpuUsers(clients * running / 100, 0.3, 0, others))
+                    .filter(any -> others > 0);
             recorder.record(new RunEvent.CpuWaited(
                     rig.time.nanos() - 1,
                     rig.time.nanos(),
                     Map.of(),
                     Map.of(),
-                    Optional.of(new RunEvent.HostLoad(2, demand, Optional.of(Math.max(0, 2 - demand))))));
+                    Optional.of(new RunEvent.HostLoad(
+                            2, demand, Optional.of(Math.max(0, 2 - demand)), Optional.empty(), users))));
         })::close);
         return rig.runner()
                 .reportingTo(new ResultListener() {
@@ -194,11 +197,30 @@ class LoadFittingTest {
     }
 
     @Test
-    void aHostThatCannotCarryTheLowestLoadGetsNoFault() {
+    void aSteadyBaselineGetsItsFaultOnASaturatedHost() {
         var result = run(12, same -> same);
-        assertThat(result.history().judged().reason()).isEqualTo(Reason.OVERLOADED);
-        assertThat(result.because()).contains("lowest useful load", "about 5 CPUs");
-        assertThat(release).allMatch(attempt -> attempt.injectedAt().isEmpty());
+
+        assertThat(result.verdict()).isEqualTo(Verdict.HELD);
+        assertThat(rates()).isEqualTo("100 50 25");
+        assertThat(result.history()
+                        .last(RunEvent.CpuShortage.class)
+                        .orElseThrow()
+                        .statement())
+                .contains("about 5 CPUs");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.1, 100", "0.5, 100 50"})
+    void besideOtherProgramsALoadIsLoweredOnlyIfThatMatters(double cpus, String rates) {
+        others = 1.6;
+        var history = run(cpus, same -> same).history();
+
+        assertThat(rates()).isEqualTo(rates);
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.HELD);
+        assertThat(history.injectedAt().orElseThrow() - history.began().at())
+                .isLessThan(ofSeconds(15).toNanos());
+        assertThat(history.last(RunEvent.CpuShortage.class).orElseThrow().statement())
+                .endsWith("and other programs 1.6");
     }
 
     @Test
@@ -227,7 +249,7 @@ class LoadFittingTest {
         rig.repetition = Repetition.of(2, false);
         rig.load = () -> release.size() < 2
                 ? new LoadLevel(50, ShortageResponse.LOWER, true)
-                : new LoadLevel(25, ShortageResponse.REFUSE, true);
+                : new LoadLevel(25, ShortageResponse.PROCEED, true);
         rig.onStep = step -> {
             if (release.size() == 1 && step.startsWith(Phase.WARM_UP.label())) {
                 busyUntil = rig.time.nanos() + ofSeconds(100).toNanos();

@@ -62,8 +62,13 @@ public sealed interface RunEvent extends Entry {
      * @param demand how many CPUs would have been busy if no node had waited for the host
      * @param idle how many CPUs were idle; empty before format 8
      * @param own how many CPUs the nodes and the harness used; empty before format 9
+     * @param users what used the busy ones; empty before format 9
      */
-    record HostLoad(int cpus, double demand, Optional<Double> idle, Optional<Double> own) {
+    record HostLoad(int cpus, double demand, Optional<Double> idle, Optional<Double> own, Optional<CpuUsers> users) {
+        public HostLoad(int cpus, double demand, Optional<Double> idle, Optional<Double> own) {
+            this(cpus, demand, idle, own, Optional.empty());
+        }
+
         public HostLoad(int cpus, double demand, Optional<Double> idle) {
             this(cpus, demand, idle, Optional.empty());
         }
@@ -74,21 +79,51 @@ public sealed interface RunEvent extends Entry {
     }
 
     /**
+     * What used a host's CPUs.
+     *
+     * @param daemons the nodes without their pods
+     */
+    record CpuUsers(double pods, double daemons, double harness, double others) {
+
+        /** Whether other programs used more than the testbed and the harness together. */
+        public boolean mostlyOthers() {
+            return others > pods + daemons + harness;
+        }
+
+        /** For messages. */
+        public String statement() {
+            return String.format(
+                    Locale.ROOT,
+                    "the pods used %.1f CPUs, the nodes' daemons %.1f, the harness %.1f, and other programs %.1f",
+                    pods,
+                    daemons,
+                    harness,
+                    others);
+        }
+    }
+
+    /**
      * The warm-up left too little CPU for a failover.
      *
      * @param idle the median of the idle CPUs
      * @param needed how many CPUs the load and a failover need together
+     * @param users empty before format 9
      */
-    record CpuShortage(long at, int cpus, double idle, int needed, ShortageResponse response) implements RunEvent {
+    record CpuShortage(long at, int cpus, double idle, int needed, ShortageResponse response, Optional<CpuUsers> users)
+            implements RunEvent {
+        public CpuShortage(long at, int cpus, double idle, int needed, ShortageResponse response) {
+            this(at, cpus, idle, needed, response, Optional.empty());
+        }
         /** The idle and the needed CPUs, for messages. */
         public String statement() {
             return String.format(
-                    Locale.ROOT,
-                    "%.1f of the host's %d CPUs were idle before the fault; with the fault and a failover, this load needs"
-                            + " about %d CPUs",
-                    idle,
-                    cpus,
-                    needed);
+                            Locale.ROOT,
+                            "%.1f of the host's %d CPUs were idle before the fault; with the fault and a failover, this load needs"
+                                    + " about %d CPUs",
+                            idle,
+                            cpus,
+                            needed)
+                    + users.map(all -> "; " + all.statement()).orElse("");
         }
     }
 
@@ -98,7 +133,7 @@ public sealed interface RunEvent extends Entry {
         LOWER,
         /** It ends the attempt, so that the reference of the comparison chooses the rates. */
         AWAIT_REFERENCE,
-        /** It ends the attempt, because the rates are the lowest useful ones. */
+        /** Only in format 8: it ended the attempt, because the rates were the lowest useful ones. */
         REFUSE,
         /** It injects the fault. */
         PROCEED

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.Series;
@@ -14,6 +15,7 @@ import aeterna.chaos.model.results.TrialAttempts;
 import aeterna.chaos.report.ExperimentResult.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -184,17 +186,29 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         var conditions = history.began().setting().conditions();
         return Optional.ofNullable(
                 switch (history.judged().reason()) {
-                    case CPU_STARVED, PROBER_STALLED -> "Stop other programs. " + lessLoad(conditions);
+                    case CPU_STARVED, PROBER_STALLED ->
+                        stopOthers(history).orElse("Stop other programs. " + lessLoad(conditions));
                     case IMMOVABLE_VOLUME ->
                         "If production volumes are node-local too, the miss is real. Otherwise, time a restart with kill-pod-gracefully.";
                     case UNSTEADY -> "The stack must be healthy before the fault. Check it with ./chaos status.";
-                    case OVERLOADED -> lessLoad(conditions);
+                    case OVERLOADED -> stopOthers(history).orElse(lessLoad(conditions));
                     case TESTBED_LOST -> "Check the testbed with ./chaos status.";
                     case FAULT_MISSED, WATCH_GAP -> "This says nothing about the stack. Run the experiment again.";
                     case INTERRUPTED -> "Add --resume latest to the run's command to continue it.";
                     case HARNESS_ERROR -> "The harness failed, not the stack. The report has the evidence.";
                     default -> null;
                 });
+    }
+
+    /** Empty unless other programs used most of the CPUs. Less load would not help then. */
+    private static Optional<String> stopOthers(History history) {
+        return history.last(RunEvent.CpuShortage.class)
+                .flatMap(RunEvent.CpuShortage::users)
+                .filter(RunEvent.CpuUsers::mostlyOthers)
+                .map(users -> String.format(
+                        Locale.ROOT,
+                        "Stop other programs, which used %.1f CPUs, or use a host with more free CPUs.",
+                        users.others()));
     }
 
     private static String lessLoad(ExperimentConditions conditions) {

@@ -10,6 +10,7 @@ import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -59,9 +60,19 @@ public final class NodeCpuWaits {
                                         host.get("cpus").asInt(),
                                         host.get("demand").asDouble(),
                                         host.optional("idle").map(JsonNode::asDouble),
-                                        host.optional("nodes").map(nodes -> nodes.asDouble() + harness)))),
+                                        host.optional("nodes").map(nodes -> nodes.asDouble() + harness),
+                                        users(host, harness)))),
                 duration(line.get("stolen_nanos")),
                 line.get("saturated").asBoolean());
+    }
+
+    private static Optional<RunEvent.CpuUsers> users(JsonNode host, double harness) {
+        return host.optional("pods").map(JsonNode::asDouble).map(pods -> {
+            var nodes = host.get("nodes").asDouble();
+            var busy = host.get("cpus").asInt() - host.get("idle").asDouble();
+            // The counters are read at slightly different moments, and the harness may run outside Docker's machine.
+            return new RunEvent.CpuUsers(pods, Math.max(0, nodes - pods), harness, Math.max(0, busy - nodes - harness));
+        });
     }
 
     /** The CPU use of this process, which runs the clients. */

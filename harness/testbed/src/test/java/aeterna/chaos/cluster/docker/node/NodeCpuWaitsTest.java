@@ -18,7 +18,8 @@ class NodeCpuWaitsTest {
         var heard = new ArrayList<Object>();
         var line = JsonMapper.shared().readTree("""
             {"began_nanos": 5000, "ended_nanos": 6000, "stolen_nanos": 30, "saturated": true,
-             "pods": {"uid-1": 400}, "daemons": {"abc": 200}, "host": {"cpus": 2, "demand": 3.5, "idle": 0, "nodes": 1.25}}
+             "pods": {"uid-1": 400}, "daemons": {"abc": 200},
+             "host": {"cpus": 2, "demand": 3.5, "idle": 0, "nodes": 1.25, "pods": 1}}
             """);
 
         NodeCpuWaits.tell(line, Map.of("node-1", "abc", "node-2", "def"), -4000, 0.5, new CpuWaitListener() {
@@ -40,7 +41,12 @@ class NodeCpuWaitsTest {
                                 2000,
                                 Map.of("uid-1", Duration.ofNanos(400)),
                                 Map.of("node-1", Duration.ofNanos(200)),
-                                Optional.of(new RunEvent.HostLoad(2, 3.5, Optional.of(0.0), Optional.of(1.75)))),
+                                Optional.of(new RunEvent.HostLoad(
+                                        2,
+                                        3.5,
+                                        Optional.of(0.0),
+                                        Optional.of(1.75),
+                                        Optional.of(new RunEvent.CpuUsers(1, 0.25, 0.5, 0.25))))),
                         Duration.ofNanos(30),
                         true);
     }
