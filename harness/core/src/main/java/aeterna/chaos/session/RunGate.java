@@ -13,10 +13,10 @@ import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.ShardFile;
+import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.report.VerdictConditions;
 import aeterna.chaos.report.output.GateText;
 import aeterna.chaos.report.output.ReportFiles;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -68,7 +68,11 @@ public record RunGate(GatePolicy policy, Console console) {
 
         GateFile.write(gated, result);
         ReportFiles.write(gated);
-        RunReporter.printSummary(gated, Duration.ZERO, console);
+        RunReporter.printSummary(
+                gated,
+                TimeSpent.of(RoundsFile.referenceTrials(run.folder()).histories())
+                        .total(),
+                console);
         VerdictConditions.release(run.histories()).ifPresent(console.out()::println);
         return result;
     }

@@ -112,8 +112,8 @@ public final class RunReporter {
         }
     }
 
-    static void printSummary(Report report, Duration reporting, Console console) {
-        ConsoleSummary.of(report, reporting, console.layout(), Path.of("").toAbsolutePath())
+    static void printSummary(Report report, Duration further, Console console) {
+        ConsoleSummary.of(report, further, console.layout(), Path.of("").toAbsolutePath())
                 .forEach(console.out()::println);
     }
 

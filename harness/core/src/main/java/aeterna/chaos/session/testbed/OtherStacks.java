@@ -1,6 +1,7 @@
 package aeterna.chaos.session.testbed;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.stack.StackDefinition;
 import java.util.Collection;
@@ -21,6 +22,7 @@ public final class OtherStacks {
                 .map(PodStatus::namespace)
                 .distinct()
                 .filter(namespace -> !own.contains(namespace)
+                        && !isBeingDeleted(namespace, cluster)
                         && new StackDefinition(namespace, List.of())
                                 .deployedProfile(cluster)
                                 .isPresent())
@@ -34,5 +36,12 @@ public final class OtherStacks {
                 ? Optional.empty()
                 : Optional.of("stacks of earlier runs still use this testbed's CPUs: " + String.join(", ", namespaces)
                         + ". Remove " + removal + "the whole testbed with `./chaos down`");
+    }
+
+    private static boolean isBeingDeleted(String namespace, Cluster cluster) {
+        return ObjectId.ofNamespace(namespace)
+                .read(cluster)
+                .filter(object -> object.has("metadata", "deletionTimestamp"))
+                .isPresent();
     }
 }

@@ -36,4 +36,15 @@ class OtherStacksTest {
         assertThat(OtherStacks.notice(cluster, List.of("shop")).orElseThrow())
                 .endsWith("default. Remove the whole testbed with `./chaos down`");
     }
+
+    @Test
+    void aNamespaceThatIsBeingDeletedIsNoStack() {
+        var cluster = new FakeCluster();
+        cluster.pod("blog", "web", "node-1", Map.of());
+        cluster.annotations.put("namespace blog", Map.of("aeterna.chaos/profile", "blog"));
+        assertThat(OtherStacks.notice(cluster, List.of("shop"))).isPresent();
+
+        cluster.objects.put("Namespace/blog", "{metadata: {deletionTimestamp: '2030-01-01T00:00:00Z'}}");
+        assertThat(OtherStacks.notice(cluster, List.of("shop"))).isEmpty();
+    }
 }

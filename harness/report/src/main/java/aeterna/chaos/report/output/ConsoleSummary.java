@@ -27,11 +27,11 @@ public final class ConsoleSummary {
     /**
      * The line, wrapped if necessary. A report inside that directory gets a relative path.
      *
-     * @param reporting the time that writing the report took, which no history contains
+     * @param further the time that the report's histories lack, such as that of writing it or of a reference's trials
      */
-    public static List<String> of(Report report, Duration reporting, TextLayout layout, Path directory) {
+    public static List<String> of(Report report, Duration further, TextLayout layout, Path directory) {
         var sentences = new ArrayList<String>();
-        var took = TimeSpent.of(report.histories()).total().plus(reporting);
+        var took = TimeSpent.of(report.histories()).total().plus(further);
         var repeats = Headline.counts(report.series().stream()
                 .flatMap(series -> FixTrial.read(report, series).stream())
                 .filter(trial -> trial.stage() != FixTrial.FixStage.NO_PATCH)
