@@ -3,9 +3,11 @@ package aeterna.chaos.run;
 import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.time.Timekeeper;
@@ -16,8 +18,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
-/** Judges the clients' time limits during the run: reports a certain miss at once, and says when to stop waiting. */
+/** Judges the time limits during the run: reports a certain miss at once, and says when to stop waiting. */
 final class EarlyVerdict {
     /** A recovery is awaited for this many times its limit. */
     private static final int TIMES_THE_LIMIT = 3;
@@ -28,15 +31,20 @@ final class EarlyVerdict {
     /** Judging a long history takes CPU time that the recovery needs. It may take a fiftieth of the time. */
     private static final int PAUSE_PER_EFFORT = 50;
 
+    /** How long a stack that is certainly late may still become healthy. A cause needs no more of its pods' events and logs. */
+    private static final Duration AFTER_MISS = Duration.ofSeconds(15);
+
     private final Experiment experiment;
     private final Expectation expected;
     private final Timekeeper time;
     private final RunRecorder notes;
     private final Progress progress;
-    private final List<Promise> watched;
 
-    /** The promises that are certainly BROKEN, each with the moment from which its time counts. */
+    /** The promises about outages that are certainly BROKEN, each with the moment from which its time counts. */
     private final Map<Promise, Long> missed = new ConcurrentHashMap<>();
+
+    /** When it became certain that the stack is not healthy in time. */
+    private volatile OptionalLong unhealthyAt = OptionalLong.empty();
 
     private volatile boolean ended;
 
@@ -51,12 +59,13 @@ final class EarlyVerdict {
         this.time = time;
         this.notes = notes;
         this.progress = progress;
-        watched = experiment.promises().stream().filter(Promise::limitsOutages).toList();
     }
 
     /** Starts at the fault. */
     void begin() {
-        watched.forEach(promise -> judgeAfter(limit(promise), promise));
+        experiment.promises().stream()
+                .filter(ClearMiss::isPossible)
+                .forEach(promise -> judgeAfter(limit(promise), promise));
     }
 
     /** Whether a promise is certainly BROKEN, and the expectation accepts no BROKEN result. */
@@ -78,6 +87,42 @@ final class EarlyVerdict {
             return;
         }
         var history = notes.endingAt(now);
+        if (promise.limitsOutages()) {
+            judgeOutages(promise, history, now);
+        } else {
+            judgeDeadline(promise, history, now);
+        }
+    }
+
+    private void judgeDeadline(Promise promise, History history, long now) {
+        if (ClearMiss.hasBegun(promise, history)) {
+            var finding = promise.judge(history);
+            if (finding.verdict() == Verdict.HELD && !promise.limitsHealthChecks()) {
+                return;
+            }
+            if (ClearMiss.isCertain(promise, finding, history, now)) {
+                unhealthyAt = promise.limitsHealthChecks() ? OptionalLong.of(now) : unhealthyAt;
+                // Its remarks name what is missing.
+                announce(
+                        finding.remarks().stream()
+                                .filter(remark -> remark.kind() == Remark.Kind.ESSENTIAL)
+                                .map(remark -> "; " + remark.text())
+                                .collect(Collectors.joining("", finding.statement(), "")),
+                        history);
+                return;
+            }
+        }
+        judgeAfter(Collections.max(List.of(LONGEST_INTERVAL, time.since(now).multipliedBy(PAUSE_PER_EFFORT))), promise);
+    }
+
+    /** Volumes that only a testbed cannot move may still excuse it. */
+    private void announce(String miss, History history) {
+        if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()) {
+            progress.report("already BROKEN: " + miss);
+        }
+    }
+
+    private void judgeOutages(Promise promise, History history, long now) {
         var finding = promise.judge(history);
         var measured = finding.measured().orElse(Duration.ZERO);
         // A removal restarts the clock, but the checkers see it only once it is complete.
@@ -86,11 +131,9 @@ final class EarlyVerdict {
             if (history.first(RunEvent.RecoveryOverdue.class).isEmpty()) {
                 notes.record(new RunEvent.RecoveryOverdue(now));
             }
-            if (!CpuStarvation.of(history).mayExcuse(finding, promise::judge)) {
+            if (ClearMiss.isCertain(promise, finding, history, now)) {
                 missed.put(promise, now - measured.toNanos());
-                if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()) {
-                    progress.report("already BROKEN: " + finding.statement());
-                }
+                announce(finding.statement(), history);
                 return;
             }
         }
@@ -116,6 +159,13 @@ final class EarlyVerdict {
         return gaveUpOn.equals(OptionalLong.of(event));
     }
 
+    /** Whether the runner stops waiting for the health checks. An expectation of BROKEN may have a later ceiling. */
+    boolean givesUpOnHealth() {
+        return !experiment.hasExplicitWait()
+                && !expected.metBy(Verdict.BROKEN)
+                && unhealthyAt.stream().anyMatch(at -> time.since(at).compareTo(AFTER_MISS) >= 0);
+    }
+
     private boolean waitedEnough(long event) {
         if (experiment.hasExplicitWait() || missed.isEmpty()) {
             return false;
@@ -127,7 +177,7 @@ final class EarlyVerdict {
     private Duration awaited(Promise promise) {
         var ceiling = expected.ceiling(promise);
         var accepted = expected.metBy(Verdict.BROKEN);
-        if (!watched.contains(promise)) {
+        if (!promise.limitsOutages()) {
             // If BROKEN is expected, the other promises still decide the exit code.
             return accepted ? ceiling.orElse(limit(promise)).plus(LONGEST_INTERVAL) : Duration.ZERO;
         }

@@ -60,10 +60,11 @@ record FinalObservation(
         }
     }
 
-    /** After a relapse the health checks must pass for a quiet period too. */
+    /** After a relapse the health checks must pass for a quiet period too. If they never passed, the runner has stopped waiting. */
     private boolean quiet(long lastEvent, long redundant, long by) {
         var unsteady = steadiness.unsteadyAt();
         return (unsteady < redundant
+                        || notes.history().first(Entry.Redundant.class).isEmpty()
                         || by - unsteady > experiment.judging().quiet().toNanos())
                 && clients.recovered(lastEvent, by);
     }

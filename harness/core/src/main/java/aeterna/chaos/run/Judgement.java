@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * <p>Before that, the first of these rules that applies can turn a promise's own finding into VOID:
  *
  * <ol>
- *   <li>In a voided run, only a safety violation stands.
+ *   <li>In a voided run, only a safety violation stands. After an interruption, so does a {@link ClearMiss}.
  *   <li>If the fault is <i>stuck</i>, such as a drain that never completes, only safety promises stand. The implicit check that
  *       the fault completes is then BROKEN.
  *   <li>After a missed step, a miss stands, but a kept promise proves nothing about the whole schedule.
@@ -67,7 +67,8 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .map(promise -> {
                     var finding = judge(promise, history);
                     var unproven = promise.safety() ? voided : voided.or(() -> stuck);
-                    if (unproven.isPresent()) {
+                    if (unproven.isPresent()
+                            && !(stuck.isEmpty() && missedBefore(unproven.get(), promise, finding, history))) {
                         return keepOnlyViolations(promise, finding, unproven.get(), history);
                     }
                     if (missed.isPresent() && finding.verdict() == Verdict.HELD) {
@@ -91,6 +92,14 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                         .map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
                 .or(() -> decidedBy(Verdict.VOID, findings))
                 .orElseGet(() -> allKept(history, experiment.promises(), findings));
+    }
+
+    /** Whether the limit had clearly passed, with the fault verified, when the user interrupted the run. */
+    private static boolean missedBefore(Entry.Voided why, Promise promise, Finding finding, History history) {
+        return why.reason() == Reason.INTERRUPTED
+                && history.began(Phase.HOLD).isPresent()
+                && (finding.overLimit() || !promise.limitsOutages())
+                && ClearMiss.isCertain(promise, finding, history, why.at());
     }
 
     private static Judgement allKept(History history, List<Promise> promises, List<Finding> findings) {

@@ -440,7 +440,8 @@ final class Run {
         }
         if (guard.until(
                         experiment.timeoutAfterHealing(recorder.servedAgain()),
-                        () -> steadiness.steadySince(healed) || givesUp())
+                        () -> steadiness.steadySince(healed) || givesUp() || early.givesUpOnHealth())
+                && steadiness.steadySince(healed)
                 && !givesUp()) {
             recorder.record(new Entry.Redundant(time.nanos()));
         } else {

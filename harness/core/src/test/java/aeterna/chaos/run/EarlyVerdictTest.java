@@ -9,11 +9,14 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The promise is a recovery within 20 s. All times are simulated. */
 class EarlyVerdictTest extends RunnerRig {
@@ -118,5 +121,62 @@ class EarlyVerdictTest extends RunnerRig {
         var held = down(1000).inject(rig.fault.untilServed());
 
         assertThat(secondsUntil(Phase.HEAL, run(held.healAfter(ofSeconds(90))))).isEqualTo(90L);
+    }
+
+    private Experiment neverHealthyAgain() {
+        var experiment = down(2).promise(Promises.redundantAgainWithin(ofSeconds(60)));
+        rig.fault.doing(() -> rig.steady = new SteadyCheck.Look(false, "vault-1 is not Ready"));
+        return experiment;
+    }
+
+    @Test
+    void aStackThatStaysUnhealthyIsNamedAtTheLimitAndNotAwaited() {
+        var result = run(neverHealthyAgain());
+
+        assertThat(rig.progress)
+                .filteredOn(line -> line.contains("BROKEN"))
+                .singleElement()
+                .asString()
+                .contains("already BROKEN: still not fully redundant", "vault-1 is not Ready");
+        assertThat(result.history().judged().reason()).isEqualTo(Reason.UNHEALTHY);
+        assertThat(secondsUntil(Phase.READ_BACK, result)).isBetween(75L, 90L);
+    }
+
+    @Test
+    void theHealthChecksMayFailForAsLongAsTheFaultIsInPlace() {
+        rig.fault.freezing(rig.machines, "node-1");
+        rig.onStep = step -> {
+            if (step.endsWith(Phase.HEAL.label())) {
+                rig.steady = new SteadyCheck.Look(true, "3 of 3");
+            }
+        };
+        var result = run(neverHealthyAgain().inject(rig.fault.holdFor(ofSeconds(100))));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.HELD);
+        assertThat(rig.progress).noneMatch(line -> line.contains("BROKEN"));
+    }
+
+    private Result interruptedAfter(int seconds, Experiment experiment) {
+        var runner = Thread.currentThread();
+        rig.onStep = step -> {
+            if (step.endsWith(Phase.HOLD.label())) {
+                rig.time.at(rig.time.nanos() + ofSeconds(seconds).toNanos(), runner::interrupt);
+            }
+        };
+        var result = run(experiment);
+        assertThat(Thread.interrupted()).isTrue();
+        return result;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, VOID", "30, BROKEN"})
+    void anOutageBeyondItsLimitStaysBrokenAfterAnInterruption(int seconds, Verdict verdict) {
+        assertThat(interruptedAfter(seconds, down(1000)).verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, VOID", "70, BROKEN"})
+    void soDoesAStackThatIsUnhealthyBeyondItsLimit(int seconds, Verdict verdict) {
+        assertThat(interruptedAfter(seconds, neverHealthyAgain()).verdict()).isEqualTo(verdict);
     }
 }

@@ -23,6 +23,11 @@ record RedundantAgainWithin(Duration within) implements DeadlinePromise {
     }
 
     @Override
+    public boolean limitsHealthChecks() {
+        return true;
+    }
+
+    @Override
     public OptionalLong recoveryBegan(History history) {
         return history.healedAt().isPresent()
                 ? history.healedAt()

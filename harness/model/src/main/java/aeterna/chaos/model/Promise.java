@@ -32,6 +32,12 @@ public interface Promise {
         return false;
     }
 
+    /** Whether it limits the time from the fault's removal until the health checks pass. */
+    @API(status = INTERNAL)
+    default boolean limitsHealthChecks() {
+        return false;
+    }
+
     /** False if it watches pods or alerts, and so proves something even if no request reaches the fault's target. */
     @API(status = INTERNAL)
     default boolean needsRequests() {
