@@ -8,19 +8,24 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Clock;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
 
 /** Records the desired replicas of each Deployment and StatefulSet, and every change. They tell a scale-in from a missing pod. */
 public record ReplicaWatch(Cluster cluster, String namespace, Clock clock) implements Observer {
     @Override
     public Watch watch(Recorder recorder) {
-        Map<String, DesiredReplicas> known = new ConcurrentHashMap<>();
+        var byNameAndKind = new HashMap<String, Map<String, Integer>>();
         var subscription = cluster.watchReplicas(namespace, new ChangeListener<DesiredReplicas>() {
             @Override
-            public void seen(DesiredReplicas now) {
-                if (!now.equals(known.put(now.workload(), now))) {
-                    recorder.record(new RunEvent.ReplicasSeen(clock.nanos(), now.workload(), now.count()));
+            public synchronized void seen(DesiredReplicas now) {
+                // A promise counts the pods of a Deployment and of a StatefulSet with the same name together.
+                var kinds = byNameAndKind.computeIfAbsent(now.workload(), any -> new HashMap<>());
+                if (!Objects.equals(now.count(), kinds.put(now.kind(), now.count()))) {
+                    var sum =
+                            kinds.values().stream().mapToInt(Integer::intValue).sum();
+                    recorder.record(new RunEvent.ReplicasSeen(clock.nanos(), now.workload(), sum));
                 }
             }
 

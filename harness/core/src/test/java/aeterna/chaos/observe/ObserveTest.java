@@ -102,10 +102,11 @@ class ObserveTest {
     void desiredReplicasAreRecordedWhenTheyChange() {
         var entries = new ArrayList<Entry>();
         try (var watch = new ReplicaWatch(cluster, "aeterna", time).watch(entries::add)) {
-            cluster.replicas.seen(new DesiredReplicas("api", 3));
-            cluster.replicas.seen(new DesiredReplicas("db", 3));
-            cluster.replicas.seen(new DesiredReplicas("api", 3));
-            cluster.replicas.seen(new DesiredReplicas("api", 2));
+            cluster.replicas.seen(new DesiredReplicas("Deployment", "api", 3));
+            cluster.replicas.seen(new DesiredReplicas("Deployment", "db", 3));
+            cluster.replicas.seen(new DesiredReplicas("Deployment", "api", 3));
+            cluster.replicas.seen(new DesiredReplicas("Deployment", "api", 2));
+            cluster.replicas.seen(new DesiredReplicas("StatefulSet", "api", 1));
             cluster.replicas.missed("away");
         }
         assertThat(entries)
@@ -113,6 +114,7 @@ class ObserveTest {
                         new RunEvent.ReplicasSeen(0, "api", 3),
                         new RunEvent.ReplicasSeen(0, "db", 3),
                         new RunEvent.ReplicasSeen(0, "api", 2),
+                        new RunEvent.ReplicasSeen(0, "api", 3),
                         new Entry.Trouble(0, "replicas watch", "away"));
         assertThat(cluster.replicas).isNull();
     }

@@ -211,7 +211,7 @@ public sealed interface RunEvent extends Entry {
         }
     }
 
-    /** The desired replicas of a Deployment or StatefulSet changed, or were first seen. */
+    /** The desired replicas of the Deployment and the StatefulSet of that name changed, or were first seen. */
     record ReplicasSeen(long at, String workload, int desired) implements RunEvent {}
 
     /**

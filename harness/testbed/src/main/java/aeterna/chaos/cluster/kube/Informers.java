@@ -131,16 +131,18 @@ final class Informers {
                 client.apps().deployments().inNamespace(namespace).runnableInformer(0),
                 "Deployments",
                 one -> new DesiredReplicas(
-                        one.getMetadata().getName(), one.getSpec().getReplicas()),
-                name -> new DesiredReplicas(name, 0),
+                        "Deployment", one.getMetadata().getName(), one.getSpec().getReplicas()),
+                name -> new DesiredReplicas("Deployment", name, 0),
                 listener);
         try {
             var sets = listen(
                     client.apps().statefulSets().inNamespace(namespace).runnableInformer(0),
                     "StatefulSets",
                     one -> new DesiredReplicas(
-                            one.getMetadata().getName(), one.getSpec().getReplicas()),
-                    name -> new DesiredReplicas(name, 0),
+                            "StatefulSet",
+                            one.getMetadata().getName(),
+                            one.getSpec().getReplicas()),
+                    name -> new DesiredReplicas("StatefulSet", name, 0),
                     listener);
             return () -> {
                 deployments.close();

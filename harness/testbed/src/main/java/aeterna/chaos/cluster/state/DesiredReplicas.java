@@ -1,4 +1,4 @@
 package aeterna.chaos.cluster.state;
 
 /** The {@code spec.replicas} of a Deployment or StatefulSet. */
-public record DesiredReplicas(String workload, int count) {}
+public record DesiredReplicas(String kind, String workload, int count) {}
