@@ -96,7 +96,7 @@ record ChangedSetting(
                 .flatMap(Yaml::descendants)
                 .anyMatch(own -> own.place().equals(value.place())
                         && own.column() == value.column()
-                        && own.document().equals(value.document()));
+                        && KubeObjects.areEqual(own, value));
     }
 
     /** Whether a patch changes this setting, a part of it, or what contains it. */

@@ -131,7 +131,9 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
                     workload.title() + " had Ready pods, but none of them had the role that Service " + hop.service()
                             + " selects."));
         }
+        // A rollback drops the release's pods, which the Service had routed to.
         var ready = workload.successors().stream()
+                .filter(pod -> hop.routedTo(pod).start() >= window.start() - Facts.BLUR)
                 .filter(pod -> pod.ready().touches(window.start(), window.end() - Facts.BLUR))
                 .toList();
         if (ready.isEmpty()) {

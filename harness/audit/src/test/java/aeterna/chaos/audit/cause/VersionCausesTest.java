@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.manifest.VersionPair;
 import aeterna.chaos.model.Diagnostic;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.yaml.Yaml;
@@ -185,5 +186,20 @@ class VersionCausesTest {
                 .extracting(change -> change.text() + " " + change.place().place())
                 .containsExactly(
                         "ConfigMap a, data.size: 1 → 2 new.yaml:5", "ConfigMap a, data.gone: removed x new.yaml:5");
+    }
+
+    @Test
+    void aRollbackCanDropTheRunningPodsToo() {
+        VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE).stops(37, 39, 0);
+        scene.successor("web", "a").starts(31, 35);
+        scene.object("{apiVersion: v1, kind: Service, metadata: {name: web},"
+                + " spec: {selector: {app: web, version: two}, ports: [{port: 80}]}}");
+
+        var found = scene.rolledBack(30)
+                .add(new Entry.RouteSeen(Scene.at(30.1), "web", List.of(), true))
+                .failing(30.2, 35, Scene.REFUSED)
+                .outage();
+
+        assertThat(found.cause().orElseThrow().id()).isEqualTo("service-drops-running-pods");
     }
 }
