@@ -40,7 +40,7 @@ public final class TrialOptions {
             defaultValue = "${sys:chaos.repeatVoid:-true}",
             fallbackValue = "true",
             description =
-                    "Repeat a VOID trial whose cause does not depend on the outcome, and add up to four attempts after a miss"
+                    "Repeat a VOID trial whose cause does not depend on the outcome, and add up to eight attempts after a miss"
                             + " that CPU starvation may explain (default: true). The report shows every attempt.")
     private boolean repeatVoid;
 
