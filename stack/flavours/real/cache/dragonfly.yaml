@@ -18,6 +18,7 @@ spec:
   args:
     - --maxmemory=512mb                  # Dragonfly needs at least 256 MB per thread to start
     - --proactor_threads=2
+    - --dbfilename=dump                  # the default name has a timestamp, and old snapshots are never deleted
   resources:
     requests:
       cpu: 20m
