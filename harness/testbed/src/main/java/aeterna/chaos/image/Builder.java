@@ -177,17 +177,24 @@ final class Builder {
                 requireProgram("mvn", "apt-get install maven");
             }
         }
-        boolean compiling = recipes.stream()
-                .anyMatch(recipe -> recipe.go().stream().anyMatch(binary -> compiler.lacks(recipe, binary)));
-        if (compiling) {
+        var uncompiled = recipes.stream()
+                .flatMap(recipe -> recipe.go().stream()
+                        .filter(binary -> compiler.lacks(recipe, binary))
+                        .map(binary -> binary.folder(recipe.folder())))
+                .toList();
+        if (!uncompiled.isEmpty()) {
             compiler.toolchain().fetchIfTooOld(progress);
-            compiler.caches().forEach(folder -> space.need(folder, 3.5, "Go's caches"));
-            space.need(cache.folder(), 0.5, "compiled programs");
+            var needs = CompilerSpace.of(uncompiled);
+            compiler.caches().forEach(folder -> space.need(folder, needs.eachCache(), "Go's caches"));
+            space.need(cache.folder(), needs.programs(), "compiled programs");
         }
+        boolean withDebian = recipes.stream()
+                .anyMatch(recipe ->
+                        recipe.from().isPresent() || recipe.debootstrap().isPresent());
         engineCommand
                 .root()
                 .filter(Files::isDirectory)
-                .ifPresent(folder -> space.need(folder, 1 + 0.2 * recipes.size(), "images"));
+                .ifPresent(folder -> space.need(folder, (withDebian ? 1 : 0) + 0.2 * recipes.size(), "images"));
         space.check();
     }
 

@@ -386,6 +386,19 @@ class ImagesTest {
     }
 
     @Test
+    void onlyLargeDependenciesNeedGibibytesOfDisk() {
+        recipes = Path.of("images").toAbsolutePath();
+        freeBytes = 1L << 30;
+
+        assertThat(images(ImageMode.OFFLINE).ensure(List.of("netops"), progress))
+                .containsKey("netops");
+
+        var problem = catchThrowableOfType(
+                Problem.class, () -> images(ImageMode.OFFLINE).ensure(List.of("coredns"), progress));
+        assertThat(problem).hasMessageContaining("3.5 for Go's caches");
+    }
+
+    @Test
     void aGoThatIsTooOldFetchesANewOneWithoutRoot() {
         root = false;
         engine.add(Recipes.read(recipes).get("base").tag());
