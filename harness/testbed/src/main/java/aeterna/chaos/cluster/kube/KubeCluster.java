@@ -76,7 +76,10 @@ public final class KubeCluster implements Cluster {
      * @param kubeconfig the text of a kubeconfig
      */
     public static KubeCluster connect(String kubeconfig, Timekeeper time) {
-        return new KubeCluster(KubeContext.client(Config.fromKubeconfig(kubeconfig), CONNECT, REQUEST), time);
+        return new KubeCluster(
+                KubeContext.client(Config.fromKubeconfig(kubeconfig), CONNECT, REQUEST)
+                        .build(),
+                time);
     }
 
     public Access access() {

@@ -4,11 +4,15 @@ import aeterna.chaos.format.Nearest;
 import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
+import aeterna.chaos.process.SystemPrograms;
 import aeterna.chaos.time.Timekeeper;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.api.model.NamedCluster;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
@@ -16,13 +20,16 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
@@ -30,7 +37,7 @@ import org.apache.commons.lang3.exception.ExceptionUtils;
  * in-cluster address if the context has no cluster.
  *
  * @param files the kubeconfig files; the first entry with a name wins
- * @param environment the source of the proxy variables that kubectl would use
+ * @param environment the source of the proxy variables that kubectl would use, and of the PATH for a credential plugin
  */
 public record KubeContext(String name, List<Path> files, Map<String, String> environment) {
     /** Allows for a remote cluster behind a tunnel. */
@@ -58,7 +65,7 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
     /**
      * Connects lazily: nothing is sent before the first call.
      *
-     * @throws Problem when there is no such context, or it lacks a cluster or a user
+     * @throws Problem when there is no such context, it lacks a cluster or a user, or its credential plugin fails
      */
     public KubeCluster connect(Timekeeper time) {
         var there = files.stream().filter(Files::exists).toList();
@@ -68,7 +75,7 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
                     "Log in to the cluster first, or set KUBECONFIG to the file's path.");
         }
         try {
-            return new KubeCluster(client(read(there), CONNECT, REQUEST), time);
+            return new KubeCluster(read(there, time).build(), time);
         } catch (KubernetesClientException unreadable) {
             throw new Problem(
                     "the context '" + name + "' cannot be read from " + list(there) + ": "
@@ -78,19 +85,22 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
         }
     }
 
-    private Config read(List<Path> there) {
+    private KubernetesClientBuilder read(List<Path> there, Timekeeper time) {
         var parsed = there.stream()
                 .map(file -> KubeConfigUtils.parseConfig(file.toFile()))
                 .toArray(io.fabric8.kubernetes.api.model.Config[]::new);
         // Check the name first, or fabric8 would authenticate to another cluster.
-        var known = Stream.of(parsed)
-                .flatMap(config -> Objects.requireNonNullElse(config.getContexts(), List.<NamedContext>of()).stream())
-                .filter(context -> context.getContext() != null)
-                .map(NamedContext::getName)
-                .toList();
-        if (!known.contains(name)) {
-            throw new Problem("unknown context '" + name + "' in " + list(files), Nearest.remedy(name, known));
+        var contexts = entries(parsed, file -> file.getContexts(), NamedContext::getName, NamedContext::getContext);
+        if (!contexts.containsKey(name)) {
+            throw new Problem(
+                    "unknown context '" + name + "' in " + list(files),
+                    Nearest.remedy(name, List.copyOf(contexts.keySet())));
         }
+        var context = contexts.get(name);
+        var exec = Optional.ofNullable(
+                        entries(parsed, file -> file.getUsers(), NamedAuthInfo::getName, NamedAuthInfo::getUser)
+                                .get(context.getUser()))
+                .flatMap(KubeContext::takePlugin);
         var config = Config.empty();
         KubeConfigUtils.merge(config, name, parsed);
         requireEntry("cluster", config.getFileWithCluster());
@@ -105,7 +115,34 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
                     .map(hosts -> hosts.split("\\s*,\\s*", -1))
                     .orElse(null));
         }
-        return config;
+        if (exec.isEmpty()) {
+            return client(config, CONNECT, REQUEST);
+        }
+        var cluster = entries(parsed, file -> file.getClusters(), NamedCluster::getName, NamedCluster::getCluster)
+                .get(context.getCluster());
+        var programs = new SystemPrograms(environment.getOrDefault("PATH", ""));
+        var login = PluginLogin.start(new CredentialPlugin(name, exec.get(), cluster, config, programs), config, time);
+        return client(config, CONNECT, REQUEST).withHttpClientBuilderConsumer(login::addTo);
+    }
+
+    /** One section of all files, by name. */
+    private static <N, T> Map<String, T> entries(
+            io.fabric8.kubernetes.api.model.Config[] files,
+            Function<io.fabric8.kubernetes.api.model.Config, List<N>> section,
+            Function<N, String> name,
+            Function<N, T> value) {
+        return Stream.of(files)
+                .flatMap(file -> Objects.requireNonNullElse(section.apply(file), List.<N>of()).stream())
+                .filter(entry -> value.apply(entry) != null)
+                .collect(Collectors.toMap(name, value, (first, later) -> first, LinkedHashMap::new));
+    }
+
+    /** Removes the plugin, so that fabric8 does not run it. Like kubectl, it prefers credentials that are in the file. */
+    private static Optional<ExecConfig> takePlugin(AuthInfo user) {
+        var exec = Optional.ofNullable(user.getExec());
+        user.setExec(null);
+        return exec.filter(any -> StringUtils.isAllEmpty(
+                user.getToken(), user.getUsername(), user.getClientCertificate(), user.getClientCertificateData()));
     }
 
     /** Reads the variable in upper or lower case. Returns null if it is unset, as fabric8 expects. */
@@ -130,7 +167,7 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
         return files.stream().map(Path::toString).collect(Collectors.joining(" or "));
     }
 
-    static KubernetesClient client(Config config, Duration connect, Duration request) {
+    static KubernetesClientBuilder client(Config config, Duration connect, Duration request) {
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(config)
                         .withConnectionTimeout((int) connect.toMillis())
@@ -138,7 +175,6 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
                         // Callers retry themselves. A retry in the client would hide the length of an API outage, and
                         // repeat an eviction that a PDB has just refused.
                         .withRequestRetryBackoffLimit(0)
-                        .build())
-                .build();
+                        .build());
     }
 }
