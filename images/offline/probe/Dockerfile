@@ -12,7 +12,7 @@ FROM ${BASE}
 COPY --from=java /java /opt/java
 COPY lib /opt/probe
 USER 65534
-EXPOSE 8080
+EXPOSE 10250
 # The optimizing compiler would take processors from what is measured. Answers go out at once: by how long one takes, clocks are compared.
 ENTRYPOINT ["/opt/java/bin/java", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MaxRAMPercentage=60", "-XX:-UsePerfData", \
             "-Duser.language=en", "-Dsun.net.httpserver.nodelay=true", "-cp", "/opt/probe/*", "aeterna.chaos.probe.ProbeMain"]

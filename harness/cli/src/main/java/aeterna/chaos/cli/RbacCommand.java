@@ -46,8 +46,8 @@ final class RbacCommand implements Runnable {
             names = "--for",
             paramLabel = "USER",
             description =
-                    "The user who gets the permissions, such as jane or system:serviceaccount:ci:chaos (default: the"
-                            + " context's user).")
+                    "The user or group that gets the permissions, such as jane, system:serviceaccount:ci:chaos or group:testers"
+                            + " (default: the context's user).")
     private String user;
 
     RbacCommand(CliContext cliContext) {

@@ -14,7 +14,9 @@ import java.util.List;
  * @param clientTimeout how long the pods run without contact from the harness
  */
 record ProbeJob(String run, String name, List<String> avoided, Duration clientTimeout) {
-    static final int PORT = 8080;
+    /** The kubelet's port number. The firewalls of managed clusters admit few others from the API server to pods. */
+    static final int PORT = 10250;
+
     static final int PODS = 2;
 
     /** The Job's deadline, for a hung pod. Normally the pods exit earlier, when the harness stops polling. */
@@ -49,6 +51,8 @@ record ProbeJob(String run, String name, List<String> avoided, Duration clientTi
               template:
                 metadata:
                   labels: {%3$s: "%4$s"}
+                  # An eviction would make the result VOID.
+                  annotations: {karpenter.sh/do-not-disrupt: "true", cluster-autoscaler.kubernetes.io/safe-to-evict: "false"}
                 spec:
                   restartPolicy: Never
                   terminationGracePeriodSeconds: 5

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -30,6 +32,11 @@ public final class Probes implements AutoCloseable {
 
     /** The key of the probe image among a stack's images. */
     public static final String IMAGE = "probe";
+
+    /** The usual reason why a Ready pod has never answered. */
+    private static final String FIREWALL =
+            ". Check that the nodes' firewall or security group, and any NetworkPolicy in " + NAMESPACE
+                    + ", admit the API server on TCP port " + ProbeJob.PORT;
 
     private final Cluster cluster;
     private final Topology topology;
@@ -47,6 +54,7 @@ public final class Probes implements AutoCloseable {
     private List<ProbePod> lastReady = List.of();
     private long number;
     private volatile String lost = "";
+    private final Set<String> answered = ConcurrentHashMap.newKeySet();
 
     /**
      * @param stack the stack's namespace; the probes avoid the nodes of its pods if possible
@@ -232,10 +240,13 @@ public final class Probes implements AutoCloseable {
 
     private Reply ask(ProbePod pod, Object... question) {
         try {
-            return pod.ask(question).reply();
+            var reply = pod.ask(question).reply();
+            answered.add(pod.place());
+            return reply;
         } catch (Problem silent) {
             lookAgain();
-            return Reply.fail("the probe in " + pod + " does not answer: " + Words.of(silent));
+            return Reply.fail("the probe in " + pod + " does not answer: " + Words.of(silent)
+                    + (answered.contains(pod.place()) ? "" : FIREWALL));
         }
     }
 

@@ -22,6 +22,7 @@ import aeterna.chaos.workload.LedgerKeys;
 import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.RunLedger;
 import aeterna.chaos.workload.Workload;
+import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -412,6 +413,32 @@ class ProbesTest {
         assertThat(schema.complaints("job", job.working("registry/probe:1"))).isEmpty();
         assertThat(schema.complaints("secret", job.secret("uid", new ProbePlan("key", List.of(rig.orders())))))
                 .isEmpty();
+    }
+
+    @Test
+    void theJobSuitsAManagedCluster() {
+        var job = new ProbeJob("run", "name", List.of(), ProbeMain.DEFAULT_CLIENT_TIMEOUT);
+        var pod = Yaml.parse("job", job.working("registry/probe:1")).get("spec").get("template");
+
+        assertThat(pod.listAt("spec", "containers").get(0).textListAt("args")).contains("10250");
+        assertThat(pod.textsAt("metadata", "annotations"))
+                .containsEntry("karpenter.sh/do-not-disrupt", "true")
+                .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
+    }
+
+    @Test
+    void theFirewallIsSuspectedUntilAProbeHasAnswered() {
+        var probes = rig.opened();
+        rig.away = true;
+        assertThat(probes.endpoint("orders").ping().error()).contains("firewall", "TCP port 10250");
+
+        rig.away = false;
+        assertThat(probes.endpoint("orders").ping().error()).isEmpty();
+
+        rig.away = true;
+        assertThat(probes.endpoint("orders").ping().error())
+                .contains("does not answer")
+                .doesNotContain("firewall");
     }
 
     @Test

@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.Permission;
 import aeterna.chaos.model.Mark;
+import aeterna.chaos.model.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,11 +12,20 @@ import java.util.stream.Collectors;
 /**
  * The least-privilege RBAC manifest that a cluster's owner applies for a run.
  *
- * @param user the user name, such as {@code jane} or {@code system:serviceaccount:ci:chaos}
+ * @param user the subject, such as {@code jane}, {@code system:serviceaccount:ci:chaos} or {@code group:testers}
  */
 public record Grant(String user, Scope scope) {
     private static final Pattern SERVICE_ACCOUNT = Pattern.compile("system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)");
     private static final String AUTHORIZATION = "rbac.authorization.k8s.io";
+    private static final String GROUP = "group:";
+
+    public Grant {
+        if (user.isBlank() || user.strip().equals(GROUP)) {
+            throw new Problem(
+                    "'" + user + "' names no user and no group",
+                    "Specify one, such as --for jane or --for group:testers.");
+        }
+    }
 
     /** Groups permissions that differ only in their verb into one rule. */
     private record Resource(String group, String resource, String name, String neededFor) {}
@@ -89,9 +99,15 @@ public record Grant(String user, Scope scope) {
 
     private String subject() {
         var account = SERVICE_ACCOUNT.matcher(user);
-        return account.matches()
-                ? "{kind: ServiceAccount, namespace: \"" + account.group(1) + "\", name: \"" + account.group(2) + "\"}"
-                : "{kind: User, apiGroup: " + AUTHORIZATION + ", name: \""
-                        + user.replace("\\", "\\\\").replace("\"", "\\\"") + "\"}";
+        if (account.matches()) {
+            return "{kind: ServiceAccount, namespace: \"" + account.group(1) + "\", name: \"" + account.group(2)
+                    + "\"}";
+        }
+        return user.startsWith(GROUP) ? subject("Group", user.substring(GROUP.length())) : subject("User", user);
+    }
+
+    private static String subject(String kind, String name) {
+        return "{kind: " + kind + ", apiGroup: " + AUTHORIZATION + ", name: \""
+                + name.replace("\\", "\\\\").replace("\"", "\\\"") + "\"}";
     }
 }
