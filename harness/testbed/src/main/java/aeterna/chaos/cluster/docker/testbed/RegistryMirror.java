@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -92,13 +94,23 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
     }
 
     /** A tar archive of a new root directory, in which the blobs and the store are links to the shared ones. */
-    private static byte[] layout(String root) {
+    static byte[] layout(String root) {
         var tar = new ByteArrayOutputStream();
         try (var archive = new TarArchiveOutputStream(tar)) {
             archive.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-            for (var shared : List.of(DATA + "blobs", DATA + "repositories/" + RegistryClient.STORE)) {
-                archive.putArchiveEntry(new TarArchiveEntry(shared + "/"));
+            var links = List.of(DATA + "blobs", DATA + "repositories/" + RegistryClient.STORE);
+            // Docker 29.7.0 does not create the parents of a directory.
+            var directories = new TreeSet<Path>();
+            for (var shared : links) {
+                Stream.of(Path.of(shared), Path.of(root, shared).getParent())
+                        .flatMap(last -> Stream.iterate(last, Objects::nonNull, Path::getParent))
+                        .forEach(directories::add);
+            }
+            for (var directory : directories) {
+                archive.putArchiveEntry(new TarArchiveEntry(directory + "/"));
                 archive.closeArchiveEntry();
+            }
+            for (var shared : links) {
                 var link = new TarArchiveEntry(root + "/" + shared, TarArchiveEntry.LF_SYMLINK);
                 link.setLinkName(Path.of(link.getName())
                         .getParent()
