@@ -19,10 +19,13 @@ import org.testcontainers.containers.GenericContainer;
  * @param request the testbed's request, with free ports assigned
  * @param labels what every container of the testbed carries
  * @param apiPort where the API server listens in the control plane's container
- * @param sharedStorage the directory of the {@link SharedStorage} on the Docker host
  */
 public record NodeContainer(
-        TestbedRequest request, Addresses addresses, Map<String, String> labels, int apiPort, String sharedStorage) {
+        TestbedRequest request,
+        Addresses addresses,
+        Map<String, String> labels,
+        int apiPort,
+        SharedStorage.SharedVolume sharedStorage) {
     /**
      * Shortens the control plane's conntrack timeout for unanswered SYNs. The client's host reuses a source port within the default of 120
      * s, and the new connection would go to the same dead pod. Clients time out after 2 s.
@@ -46,13 +49,13 @@ public record NodeContainer(
                 .withCreateContainerCmdModifier(create -> identify(create, node));
     }
 
-    private void identify(CreateContainerCmd create, Node node) {
+    void identify(CreateContainerCmd create, Node node) {
         create.withName(name(request.name(), node.name()))
                 .withHostName(node.name())
                 .withAliases(node.name())
                 .withIpv4Address(addresses.of(node.name()))
                 .getHostConfig()
-                .withBinds(new Bind(sharedStorage, new Volume(SharedStorage.MOUNT)))
+                .withBinds(new Bind(sharedStorage.name(), new Volume(SharedStorage.MOUNT)))
                 .withCpuShares(CpuShares.of(node));
         if (node.equals(request.topology().controlPlane())) {
             create.withExposedPorts(published().map(PortBinding::getExposedPort).toList())

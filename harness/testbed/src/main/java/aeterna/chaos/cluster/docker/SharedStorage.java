@@ -9,15 +9,22 @@ public record SharedStorage(DockerEngine engine, String testbed) {
     /** The mount path in a node, which the provisioner's add-on also names. */
     public static final String MOUNT = "/shared-volumes";
 
-    /** Returns its directory on the Docker host, because kind mounts only paths. Docker chooses a name that is not in use. */
-    public String create() {
-        return DockerEngine.ask(
+    /**
+     * The volume of one testbed.
+     *
+     * @param directory its path on the Docker host. Only kind uses it, because Docker Desktop may refuse to mount that path
+     */
+    public record SharedVolume(String name, String directory) {}
+
+    /** Docker chooses a name that is not in use. */
+    public SharedVolume create() {
+        var created = DockerEngine.ask(
                 "create the shared volume of " + testbed,
                 () -> engine.client()
                         .createVolumeCmd()
                         .withLabels(Map.of(Labels.SHARED_BY, testbed))
-                        .exec()
-                        .getMountpoint());
+                        .exec());
+        return new SharedVolume(created.getName(), created.getMountpoint());
     }
 
     /** Call it after the nodes are removed. */

@@ -50,7 +50,10 @@ public record Kind(Programs programs, Function<Progress, Path> program, Path sta
     @Override
     public List<Runnable> starts(Blueprint.Materials materials, NodeContainer container, Progress progress) {
         var settings = new KindSettings(
-                        container.request(), materials, container.addresses(), container.sharedStorage())
+                        container.request(),
+                        materials,
+                        container.addresses(),
+                        container.sharedStorage().directory())
                 .text();
         return List.of(() -> {
             create(container, settings, progress);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Addresses;
 import aeterna.chaos.cluster.docker.NodeContainer;
+import aeterna.chaos.cluster.docker.SharedStorage.SharedVolume;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.RecordedProgress;
@@ -65,7 +66,11 @@ class KindTest {
         var materials = new Blueprint.Materials(node, node, node, List.of(), List.of(), true, Path.of("netops"));
         var addresses = new Addresses("172.28.3", EngineAddress.of(programs, Map.of("DOCKER_HOST", "tcp://far:1")));
         new Kind(programs, shown -> Path.of("kind"), state)
-                .starts(materials, new NodeContainer(request, addresses, Map.of(), 6443, "/volumes/shared"), progress)
+                .starts(
+                        materials,
+                        new NodeContainer(
+                                request, addresses, Map.of(), 6443, new SharedVolume("shared", "/volumes/shared")),
+                        progress)
                 .forEach(Runnable::run);
     }
 

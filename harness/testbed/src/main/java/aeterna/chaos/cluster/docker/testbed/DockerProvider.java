@@ -322,7 +322,7 @@ public final class DockerProvider implements Provider {
             insist(time, () -> found.parallelStream().forEach(container -> engine.remove(container.getId())));
             containers += found.size();
         }
-        new SharedStorage(engine, testbed).remove();
+        insist(time, new SharedStorage(engine, testbed)::remove);
         var networks = engine.networks(testbed);
         networks.forEach(network -> DockerEngine.ask(
                 "remove the network " + network.getName(),
