@@ -59,27 +59,27 @@ class NodeFallbackTest {
         var blueprint = new LocalTestbeds(HOME, mode, programs, Map.of("XDG_CACHE_HOME", cache.toString()))
                 .blueprint(new K3s(), progress);
         return new NodeFallback(blueprint, new NodeImageResults(cache, "netops:1"), progress)
-                .make((materials, startingNodes) -> {
+                .make((materials, blameNodes) -> {
                     tried.add(materials.node().reference());
                     if (materials.node().reference().equals(UPSTREAM)) {
-                        withUpstream.accept(startingNodes);
+                        withUpstream.accept(blameNodes);
                     } else if (withOurs != null) {
-                        failing(withOurs).accept(startingNodes);
+                        failing(withOurs).accept(blameNodes);
                     }
                     return testbed;
                 });
     }
 
     private static Consumer<Runnable> failing(Problem problem) {
-        return startingNodes -> {
-            startingNodes.run();
+        return blameNodes -> {
+            blameNodes.run();
             throw problem;
         };
     }
 
     @Test
     void upstreamsNodeStaysIfItWorks() {
-        assertThat(make(ImageMode.AUTO, Runnable::run)).isSameAs(testbed);
+        assertThat(make(ImageMode.AUTO, unused -> {})).isSameAs(testbed);
         assertThat(tried).containsExactly(UPSTREAM);
         assertThat(told).isEmpty();
     }
@@ -98,8 +98,8 @@ class NodeFallbackTest {
     void ourNodeReplacesOneThatFailsTheSelfTest() {
         var selfTest = new TestbedSelfTest(
                 cluster, machines, new FakeWorld().disks, new FakeTime(), "node-0", "node-1", "busybox");
-        make(ImageMode.AUTO, startingNodes -> {
-            startingNodes.run();
+        make(ImageMode.AUTO, blameNodes -> {
+            blameNodes.run();
             // No pod ever starts in this cluster.
             selfTest.run(true, true);
         });
@@ -123,24 +123,22 @@ class NodeFallbackTest {
 
     @Test
     void aFailureWithAnotherCauseKeepsTheNode() {
-        var port = new Problem("Bind for 127.0.0.1:30910 failed: port is already allocated", "");
-        assertThatThrownBy(() -> make(ImageMode.AUTO, failing(port))).isSameAs(port);
         var subnet = new Problem("no free subnet", "");
-        assertThatThrownBy(() -> make(ImageMode.AUTO, startingNodes -> {
+        assertThatThrownBy(() -> make(ImageMode.AUTO, blameNodes -> {
                     throw subnet;
                 }))
                 .isSameAs(subnet);
-        assertThat(tried).containsExactly(UPSTREAM, UPSTREAM);
+        assertThat(tried).containsExactly(UPSTREAM);
     }
 
     @Test
     void aFailureIsRememberedUntilTheImagePasses() {
         make(ImageMode.AUTO, failing(exited));
         tried.clear();
-        make(ImageMode.AUTO, Runnable::run);
+        make(ImageMode.AUTO, unused -> {});
         assertThat(told).last().asString().contains(UPSTREAM + " has failed on this machine");
-        make(ImageMode.REAL, Runnable::run);
-        make(ImageMode.AUTO, Runnable::run);
+        make(ImageMode.REAL, unused -> {});
+        make(ImageMode.AUTO, unused -> {});
         assertThat(tried).containsExactly(OURS, UPSTREAM, UPSTREAM);
         assertThat(new NodeImageResults(cache, "netops:2").passed(UPSTREAM)).isFalse();
     }

@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Provides testbeds whose nodes are Docker containers.
@@ -179,7 +180,7 @@ public final class DockerProvider implements Provider {
         }
         var fallback = fallback(request, progress);
         return FreePorts.retrying(
-                progress, () -> fallback.make((materials, starting) -> make(request, materials, starting, progress)));
+                progress, () -> fallback.make((materials, blame) -> make(request, materials, blame, progress)));
     }
 
     private NodeFallback fallback(TestbedRequest request, Progress progress) {
@@ -263,7 +264,7 @@ public final class DockerProvider implements Provider {
     }
 
     private Testbed make(
-            TestbedRequest request, Blueprint.Materials materials, Runnable startingNodes, Progress progress) {
+            TestbedRequest request, Blueprint.Materials materials, Runnable blameNodes, Progress progress) {
         var blueprint = blueprint(request.provider());
         var digest = RequestLabel.digest(request, blueprint.fingerprint());
         var placed = new TestbedRequest(
@@ -279,10 +280,14 @@ public final class DockerProvider implements Provider {
                             .results()
                             .passed(materials.node().reference()),
                     new KernelLimits(netops::run),
+                    () -> netops.run(Stream.of("machine"))
+                            .get(0)
+                            .get("disk_free")
+                            .asLong(),
                     state.resolve(request.name() + "-support.zip"));
             return new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()))
                     .make(
-                            startingNodes,
+                            blameNodes,
                             () -> find(request.name())
                                     .orElseThrow(
                                             () -> new Problem(

@@ -27,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,6 +60,7 @@ public final class NewTestbed {
      *
      * @param digest the request's digest, which decides later reuse
      * @param newImage whether the node image has yet to pass a self-test on this machine
+     * @param freeDisk measures Docker's disk, in bytes
      */
     record TestbedParts(
             DockerEngine engine,
@@ -67,6 +69,7 @@ public final class NewTestbed {
             String digest,
             boolean newImage,
             KernelLimits kernelLimits,
+            LongSupplier freeDisk,
             Path supportBundle) {}
 
     private final TestbedParts parts;
@@ -90,8 +93,11 @@ public final class NewTestbed {
         this.registry = new RegistryMirror(engine, request.name(), time);
     }
 
-    /** @param find opens the new testbed once its API server responds */
-    Testbed make(Runnable startingNodes, Supplier<Testbed> find) {
+    /**
+     * @param blameNodes runs before a failure is thrown that the node image may have caused
+     * @param find opens the new testbed once its API server responds
+     */
+    Testbed make(Runnable blameNodes, Supplier<Testbed> find) {
         requireContainerReuse();
         rejectNameConflicts();
         requirePrivateCgroups(engine.isPodman(), engine.cgroupVersion());
@@ -101,7 +107,7 @@ public final class NewTestbed {
         var bundle = new SupportBundle();
         var advice = time.every(SLOW, SLOW, this::adviseOnDelay);
         try {
-            start(startingNodes);
+            start();
             try (var testbed = find.get()) {
                 finish(testbed, bundle);
                 markComplete(testbed);
@@ -111,6 +117,11 @@ public final class NewTestbed {
             made = true;
             return testbed;
         } catch (Problem failed) {
+            var outside = new FailureAttribution(parts.freeDisk(), this::requireRegistry).outsideNodes(failed);
+            if (outside.isPresent() || starts.isEmpty()) {
+                throw outside.orElse(failed);
+            }
+            blameNodes.run();
             throw withBundle(failed, bundle);
         } finally {
             advice.close();
@@ -127,10 +138,15 @@ public final class NewTestbed {
                         + SupportBundle.alternativeTo(parts.materials().node()));
     }
 
-    private Problem withBundle(Problem failed, SupportBundle bundle) {
-        if (starts.isEmpty() || !NodeFallback.nodesMayHaveCaused(failed)) {
-            return failed;
+    /** Its start is the first one. A registry that is still starting has not failed. */
+    private void requireRegistry() {
+        if (!starts.isEmpty() && starts.get(0).isDone()) {
+            joinAll(List.of(starts.get(0)));
+            registry.requireResponding();
         }
+    }
+
+    private Problem withBundle(Problem failed, SupportBundle bundle) {
         bundle.add("docker.txt", () -> engine.client().versionCmd().exec() + "\ncgroup v" + engine.cgroupVersion());
         bundle.add("containers.txt", () -> {
             var states = new StringBuilder();
@@ -225,7 +241,7 @@ public final class NewTestbed {
         }));
     }
 
-    private void start(Runnable startingNodes) {
+    private void start() {
         parts.kernelLimits().require(parts.materials().node(), progress);
         var labels = RequestLabel.labels(request, parts.digest());
         var addresses = createNetwork(labels);
@@ -234,7 +250,6 @@ public final class NewTestbed {
                 request, addresses, labels, distribution.apiPort(), new SharedStorage(engine, request.name()).create());
         var step = progress.begin("testbed " + request.name() + ": starting the control plane", USUAL_SERVER);
         try {
-            startingNodes.run();
             // The registry answers within a second; the nodes need it only once pods are scheduled.
             starts.add(inParallel(() -> startRegistry(labels, addresses)));
             var nodes = distribution.starts(parts.materials(), container, progress).stream()
@@ -293,11 +308,9 @@ public final class NewTestbed {
                 .map(container -> logTailOf(container.getId()))
                 .orElse("");
         var message = ExceptionUtils.getRootCauseMessage(failed).strip();
-        var remedy = message.contains("no space left")
-                ? "Free some disk space (see docker system df) and run the command again."
-                : FreePorts.wasTaken(message)
-                        ? "Another program has just taken that port. Run the command again to use a different port."
-                        : "Run `./chaos doctor`. If it finds no problem, run the command again with --debug.";
+        var remedy = FreePorts.wasTaken(message)
+                ? "Another program has just taken that port. Run the command again to use a different port."
+                : "Run `./chaos doctor`. If it finds no problem, run the command again with --debug.";
         return new Problem("the testbed's containers did not start: " + message + log, remedy, failed);
     }
 

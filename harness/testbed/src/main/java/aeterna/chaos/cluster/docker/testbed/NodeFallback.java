@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 record NodeFallback(Blueprint blueprint, NodeImageResults results, Progress progress) {
     /** One creation, which leaves nothing behind if it fails. */
     interface NodeCreation {
-        /** Runs {@code startingNodes} before the first node starts. */
-        Testbed make(Blueprint.Materials materials, Runnable startingNodes);
+        /** Runs {@code blameNodes} before it throws a failure that the node image may have caused. */
+        Testbed make(Blueprint.Materials materials, Runnable blameNodes);
     }
 
     /** Whether our node image replaces that one without another attempt. */
@@ -27,13 +27,13 @@ record NodeFallback(Blueprint blueprint, NodeImageResults results, Progress prog
                     + " has failed on this machine. To try it again, delete " + results.directory());
             return recorded(attempt, blueprint.withOurNode().orElseThrow().get(), () -> {});
         }
-        var started = new AtomicBoolean();
+        var blamed = new AtomicBoolean();
         try {
-            return recorded(attempt, materials, () -> started.set(true));
+            return recorded(attempt, materials, () -> blamed.set(true));
         } catch (Problem failed) {
             var ours = blueprint
                     .withOurNode()
-                    .filter(any -> node.flavour() == Image.Flavour.REAL && started.get() && nodesMayHaveCaused(failed))
+                    .filter(any -> node.flavour() == Image.Flavour.REAL && blamed.get())
                     .orElseThrow(() -> failed);
             progress.report(node.reference() + " does not work on this machine: " + failed.getMessage());
             progress.report("using this project's node image instead; --image-source local-node selects it at once");
@@ -44,14 +44,9 @@ record NodeFallback(Blueprint blueprint, NodeImageResults results, Progress prog
         }
     }
 
-    private Testbed recorded(NodeCreation attempt, Blueprint.Materials materials, Runnable startingNodes) {
-        var testbed = attempt.make(materials, startingNodes);
+    private Testbed recorded(NodeCreation attempt, Blueprint.Materials materials, Runnable blameNodes) {
+        var testbed = attempt.make(materials, blameNodes);
         results.recordPass(materials.node().reference());
         return testbed;
-    }
-
-    /** False if the reason is known to lie elsewhere. */
-    static boolean nodesMayHaveCaused(Problem failed) {
-        return !Thread.currentThread().isInterrupted() && !FreePorts.wasTaken(failed.getMessage());
     }
 }

@@ -80,10 +80,13 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
             return created;
         });
         time.eventually(START, () -> !isRunning() || client().responds());
+        requireResponding();
+    }
+
+    void requireResponding() {
         if (!isRunning() || !client().responds()) {
             throw new Problem(
-                    "the testbed's registry "
-                            + (isRunning() ? "did not respond within " + START.toMinutes() + " min" : "ended")
+                    "the testbed's registry " + (isRunning() ? "does not respond" : "ended")
                             + "; last lines of its log:\n" + engine.logTail(container(), 10),
                     "Run `./chaos down` and `./chaos up` again.");
         }
