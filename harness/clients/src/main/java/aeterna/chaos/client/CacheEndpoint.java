@@ -2,6 +2,8 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.client.EndpointSpec.Credentials;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Clock;
+import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -121,7 +123,11 @@ public class CacheEndpoint implements CustomEndpoint {
 
     @Override
     public ClientSession open(Op.Connection connection) {
-        return new CacheSession(connection);
+        return open(connection, Timekeeper.system());
+    }
+
+    ClientSession open(Op.Connection connection, Clock clock) {
+        return new CacheSession(connection, clock);
     }
 
     @Override
@@ -312,10 +318,18 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     private final class CacheSession implements ClientSession {
-        private final IdleConnections<Connection> idle;
+        private final ConnectionPool<Connection> idle;
 
-        CacheSession(Op.Connection connection) {
-            idle = new IdleConnections<>(connection, reconnectsOnError());
+        CacheSession(Op.Connection connection, Clock clock) {
+            idle = new ConnectionPool<>(connection, reconnectsOnError(), clock);
+        }
+
+        private static void check(Connection cache) {
+            try {
+                cache.ping();
+            } catch (JedisDataException refused) {
+                // An error reply shows that the connection works.
+            }
         }
 
         @Override
@@ -337,7 +351,7 @@ public class CacheEndpoint implements CustomEndpoint {
         private Reply with(Duration within, boolean writes, String key, Function<Pipeline, Response<String>> request) {
             Connection cache;
             try {
-                var reused = idle.poll();
+                var reused = idle.poll(CacheSession::check);
                 cache = reused != null ? reused : connect(within, Timeouts.connect(within));
             } catch (JedisException refused) {
                 return Reply.fail("not sent: " + said(refused));

@@ -1,23 +1,15 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The connections of one session that no request is using. Thread-safe. */
 public final class IdleConnections<C extends AutoCloseable> {
     private final Deque<C> idle = new ArrayDeque<>();
-    private final boolean reconnectsOnError;
     private boolean reuses;
 
     public IdleConnections(Op.Connection connection) {
-        this(connection, false);
-    }
-
-    public IdleConnections(Op.Connection connection, boolean reconnectsOnError) {
-        this.reconnectsOnError = reconnectsOnError;
         reuses = connection == Op.Connection.REUSED;
     }
 
@@ -34,24 +26,6 @@ public final class IdleConnections<C extends AutoCloseable> {
             }
         }
         discard(connection);
-    }
-
-    /** Common libraries keep a connection that still works, even if it leads to a server that has become read-only. */
-    public void releaseAfterError(C connection, boolean broken) {
-        if (broken || reconnectsOnError) {
-            discard(connection);
-        } else {
-            release(connection);
-        }
-    }
-
-    /** Whether a JDBC pool would evict the connection: it is closed, or the SQLSTATE means a connection error or a shutdown. */
-    public static boolean isBroken(Connection database, SQLException failure) {
-        try {
-            return database.isClosed() || String.valueOf(failure.getSQLState()).matches("08...|57P0[123]");
-        } catch (SQLException unusable) {
-            return true;
-        }
     }
 
     public void close() {

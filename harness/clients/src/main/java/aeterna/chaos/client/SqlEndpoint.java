@@ -4,6 +4,8 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Clock;
+import aeterna.chaos.time.Timekeeper;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -126,10 +128,14 @@ public class SqlEndpoint implements CustomEndpoint {
 
     @Override
     public ClientSession open(Op.Connection connection) throws SQLException {
+        return open(connection, Timekeeper.system());
+    }
+
+    ClientSession open(Op.Connection connection, Clock clock) throws SQLException {
         if (writable) {
             createTable(TABLE, CREATE_TABLE);
         }
-        return new SqlSession(connection);
+        return new SqlSession(connection, clock);
     }
 
     @Override
@@ -308,10 +314,10 @@ public class SqlEndpoint implements CustomEndpoint {
     }
 
     private final class SqlSession implements ClientSession {
-        private final IdleConnections<Connection> idle;
+        private final ConnectionPool<Connection> idle;
 
-        SqlSession(Op.Connection connection) {
-            idle = new IdleConnections<>(connection, reconnectsOnError);
+        SqlSession(Op.Connection connection, Clock clock) {
+            idle = new ConnectionPool<>(connection, reconnectsOnError, clock);
         }
 
         @Override
@@ -357,7 +363,7 @@ public class SqlEndpoint implements CustomEndpoint {
         private Reply with(Duration within, SqlRequest sqlRequest) {
             Connection database;
             try {
-                var reused = idle.poll();
+                var reused = idle.poll(ConnectionPool::check);
                 database = reused != null ? reused : connect(within, Timeouts.connect(within));
             } catch (SQLException refused) {
                 return Reply.fail("not sent: " + said(refused));
@@ -367,7 +373,7 @@ public class SqlEndpoint implements CustomEndpoint {
                 idle.release(database);
                 return reply;
             } catch (SQLException failure) {
-                idle.releaseAfterError(database, IdleConnections.isBroken(database, failure));
+                idle.releaseAfterError(database, ConnectionPool.isBroken(database, failure));
                 return failed(failure);
             }
         }

@@ -3,6 +3,7 @@ package aeterna.chaos.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import java.io.IOException;
@@ -53,6 +54,23 @@ class CacheEndpointTest {
             clientSession.write("w-3", DEADLINE);
         }
         assertThat(redis.connections).hasValue(3);
+    }
+
+    @Test
+    void anIdleConnectionIsReplacedOnlyIfTheServerClosedIt() {
+        var time = new FakeTime();
+        try (var session = entrance.open(Op.Connection.REUSED, time)) {
+            session.write("w-0", Timeouts.QUESTION);
+            time.pass(Duration.ofSeconds(1));
+            // This server answers PING with an error.
+            assertThat(session.write("w-1", Timeouts.QUESTION).outcome()).isEqualTo(Outcome.OK);
+            assertThat(redis.connections).hasValue(1);
+
+            redis.closeConnections();
+            time.pass(Duration.ofSeconds(1));
+            assertThat(session.write("w-2", Timeouts.QUESTION).outcome()).isEqualTo(Outcome.OK);
+        }
+        assertThat(redis.connections).hasValue(2);
     }
 
     @Test

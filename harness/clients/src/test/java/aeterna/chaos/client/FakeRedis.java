@@ -43,6 +43,7 @@ public final class FakeRedis implements AutoCloseable {
 
     public final Queue<String> heard = new ConcurrentLinkedQueue<>();
 
+    private final Queue<Socket> clients = new ConcurrentLinkedQueue<>();
     private final ServerSocket server;
     private final Thread accepting;
 
@@ -60,6 +61,7 @@ public final class FakeRedis implements AutoCloseable {
             while (true) {
                 var client = server.accept();
                 connections.incrementAndGet();
+                clients.add(client);
                 start(() -> serve(client));
             }
         });
@@ -67,6 +69,10 @@ public final class FakeRedis implements AutoCloseable {
 
     public int port() {
         return server.getLocalPort();
+    }
+
+    void closeConnections() {
+        clients.forEach(IdleConnections::discard);
     }
 
     private interface Work {

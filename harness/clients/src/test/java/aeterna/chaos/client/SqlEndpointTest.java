@@ -3,6 +3,7 @@ package aeterna.chaos.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import java.sql.SQLException;
@@ -61,5 +62,24 @@ class SqlEndpointTest {
         }
         assertThatThrownBy(() -> new SqlEndpoint("postgres", "127.0.0.1:1", login).open(Op.Connection.NEW))
                 .hasMessageContaining("refused");
+    }
+
+    @Test
+    void anIdleConnectionIsReplacedOnlyIfTheServerClosedIt() throws Exception {
+        var time = new FakeTime();
+        var deadline = Duration.ofSeconds(30);
+        try (var postgres = new FakePostgres();
+                var session = SqlEndpoint.toStandbys("db", postgres.address(), new SqlEndpoint.Login("a", "b", "c"))
+                        .open(Op.Connection.REUSED, time)) {
+            assertThat(session.read(deadline)).isEqualTo(Reply.ok("7", 7));
+            time.pass(Duration.ofSeconds(1));
+            assertThat(session.read(deadline)).isEqualTo(Reply.ok("7", 7));
+            assertThat(postgres.connections).hasSize(1);
+
+            postgres.connections.get(0).close();
+            time.pass(Duration.ofSeconds(1));
+            assertThat(session.read(deadline)).isEqualTo(Reply.ok("7", 7));
+            assertThat(postgres.connections).hasSize(2);
+        }
     }
 }

@@ -10,8 +10,8 @@ import static aeterna.chaos.driver.mysql.MySqlServer.update;
 import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.ConnectionPool;
 import aeterna.chaos.client.CustomEndpoint;
-import aeterna.chaos.client.IdleConnections;
 import aeterna.chaos.client.JdbcTransactions;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.RegisterStore;
@@ -19,6 +19,7 @@ import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.client.TransactionStore;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Clock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -33,7 +34,7 @@ import java.util.TreeMap;
  * A MySQL or MariaDB endpoint. A write inserts a row in autocommit mode. After a timeout the client closes its connection and never kills
  * the statement, because a killed wait for a semisynchronous replica can be reported as a commit.
  */
-record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
+record MySqlEndpoint(MySqlServer server, Clock clock) implements CustomEndpoint {
     private static final int KEYS_PER_QUERY = 1000;
     private static final List<String> TABLES = List.of(TABLE, MySqlRegisters.TABLE, JdbcTransactions.TABLE);
 
@@ -42,7 +43,7 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
         // Clusters require a primary key. Keys are not unique, so that a write that a proxy repeats can be detected.
         server.createTable(TABLE, "id bigint auto_increment primary key, `key` varbinary(255) not null, index (`key`)");
         return new MySqlSession(
-                server, new IdleConnections<>(connection, server.client().get(ClientKeys.RECONNECT_ON_ERROR)));
+                server, new ConnectionPool<>(connection, server.client().get(ClientKeys.RECONNECT_ON_ERROR), clock));
     }
 
     @Override
@@ -156,7 +157,7 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
         return operation == ClientOperation.WRITE ? "INSERT" : "SELECT";
     }
 
-    private record MySqlSession(MySqlServer server, IdleConnections<Connection> idle) implements ClientSession {
+    private record MySqlSession(MySqlServer server, ConnectionPool<Connection> idle) implements ClientSession {
         @Override
         public Reply write(String key, Duration within) {
             return send(within, database -> {
@@ -182,7 +183,7 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
         private Reply send(Duration within, MySqlRequest request) {
             Connection database;
             try {
-                var reused = idle.poll();
+                var reused = idle.poll(ConnectionPool::check);
                 database = reused != null ? reused : server.connect(within);
             } catch (SQLException refused) {
                 return Reply.fail("not sent: " + MySqlErrors.text(refused));
@@ -193,7 +194,7 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
                 idle.release(database);
                 return reply;
             } catch (SQLException failure) {
-                idle.releaseAfterError(database, IdleConnections.isBroken(database, failure));
+                idle.releaseAfterError(database, ConnectionPool.isBroken(database, failure));
                 return MySqlErrors.failed(failure);
             }
         }

@@ -14,6 +14,7 @@ import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Timekeeper;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,7 @@ public record MySqlProtocol() implements ClientProtocol {
 
     @Override
     public CustomEndpoint endpoint(EndpointSpec client) {
-        return new MySqlEndpoint(new MySqlServer(client));
+        return new MySqlEndpoint(new MySqlServer(client), Timekeeper.system());
     }
 
     /** MySQL negotiates TLS in plain text, so a closed connection says nothing about TLS. */

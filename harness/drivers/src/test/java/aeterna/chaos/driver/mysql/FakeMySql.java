@@ -22,6 +22,7 @@ final class FakeMySql {
 
     final List<String> keys = new CopyOnWriteArrayList<>();
     final List<String> statements = new CopyOnWriteArrayList<>();
+    final List<Socket> sockets = new CopyOnWriteArrayList<>();
     volatile boolean readOnly;
     volatile boolean dirtyReads;
 
@@ -37,6 +38,7 @@ final class FakeMySql {
     final LoopbackServer server = new LoopbackServer(this::serve);
 
     private void serve(Socket plain) throws IOException {
+        sockets.add(plain);
         var socket = plain;
         send(socket, 0, List.of(GREETING));
         var secured = receive(socket).length() == TLS_REQUEST_LENGTH;

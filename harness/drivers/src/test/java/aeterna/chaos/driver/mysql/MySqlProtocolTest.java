@@ -11,6 +11,7 @@ import aeterna.chaos.client.TestCertificates;
 import aeterna.chaos.client.TlsSettings;
 import aeterna.chaos.client.protocol.TestClients;
 import aeterna.chaos.extension.testing.ProtocolContract;
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.KeyOp.KeyFunction;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
@@ -75,6 +76,24 @@ class MySqlProtocolTest extends ProtocolContract {
         assertThat(endpoint.ping()).isEqualTo(Reply.ok("", 0));
         assertThatThrownBy(() -> endpoint.storedKeys("b")).hasMessageContaining("read-only");
         assertThat(endpoint.lookup().orElseThrow().find(List.of("a", "b"))).isEqualTo(Map.of("a", true, "b", false));
+    }
+
+    @Test
+    void anIdleConnectionIsReplacedOnlyIfTheServerClosedIt() throws Exception {
+        var time = new FakeTime();
+        var server = new MySqlServer(TestClients.spec(TestClients.parse("db", CLIENT), mysql.server.address()));
+        try (var session = new MySqlEndpoint(server, time).open(Op.Connection.REUSED)) {
+            session.write("a", DEADLINE);
+            var connections = mysql.sockets.size();
+            time.pass(Duration.ofSeconds(1));
+            session.write("b", DEADLINE);
+            assertThat(mysql.sockets).hasSize(connections);
+
+            mysql.sockets.get(connections - 1).close();
+            time.pass(Duration.ofSeconds(1));
+            assertThat(session.write("c", DEADLINE)).isEqualTo(Reply.ok("", 0));
+        }
+        assertThat(mysql.keys).containsExactly("a", "b", "c");
     }
 
     @Test
