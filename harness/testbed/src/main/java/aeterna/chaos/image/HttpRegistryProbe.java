@@ -2,6 +2,7 @@ package aeterna.chaos.image;
 
 import aeterna.chaos.process.ProxyVariables;
 import java.io.IOException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,7 @@ import okhttp3.Call;
 import okhttp3.Callback;
 import okhttp3.Request;
 import okhttp3.Response;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * Probes a registry's {@code /v2/} endpoint, at most three times per host and process. Docker would wait minutes for an unreachable one.
@@ -73,8 +75,10 @@ final class HttpRegistryProbe implements RegistryProbe {
             }
 
             @Override
-            public void onFailure(Call call, IOException unreachable) {
-                reached.complete(false);
+            public void onFailure(Call call, IOException failure) {
+                // Docker may trust a company's proxy that Java does not. A firewall that ends the handshake shows no
+                // certificate.
+                reached.complete(ExceptionUtils.indexOfType(failure, CertificateException.class) >= 0);
             }
         });
         try {

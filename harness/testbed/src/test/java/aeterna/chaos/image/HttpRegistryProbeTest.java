@@ -2,15 +2,20 @@ package aeterna.chaos.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.fakes.SelfSigned;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 class HttpRegistryProbeTest {
     private static final int LIMIT_SECONDS = 10;
@@ -57,5 +62,27 @@ class HttpRegistryProbeTest {
     void aFirewallsRefusalIsNoAnswerOfARegistry() {
         assertThat(Stream.of(200, 401, 403, 407, 429, 503).filter(HttpRegistryProbe::fromRegistry))
                 .containsExactly(200, 401, 429, 503);
+    }
+
+    @Test
+    void aServerThatJavaDoesNotTrustIsReachable(@TempDir Path directory) throws Exception {
+        try (var proxy = new MockWebServer()) {
+            proxy.useHttps(new SelfSigned(directory).tls().getSocketFactory());
+            proxy.start(InetAddress.getLoopbackAddress(), 0);
+            assertThat(new HttpRegistryProbe(Map.of()).answers("127.0.0.1:" + proxy.getPort()))
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void aFirewallThatEndsTheHandshakeIsNot() throws IOException {
+        try (var firewall = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var reached = CompletableFuture.supplyAsync(
+                    () -> HttpRegistryProbe.ask(Map.of(), "127.0.0.1:" + firewall.getLocalPort()));
+            try (var client = firewall.accept()) {
+                client.shutdownOutput();
+                assertThat(reached.join()).isFalse();
+            }
+        }
     }
 }
