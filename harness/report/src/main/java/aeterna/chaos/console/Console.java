@@ -8,6 +8,7 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Where the commands write to.
@@ -52,13 +53,21 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
     /** Prints the error and its fix. */
     public void say(Problem problem) {
         out.flush();
-        err.println("chaos: " + problem.getMessage());
-        err.println("  " + problem.remedy());
+        err.println("chaos: " + printable(problem.getMessage()));
+        err.println("  " + printable(problem.remedy()));
     }
 
     /** Prints a warning on {@code err}. */
     public void warn(String warning) {
-        err.println("chaos: warning: " + warning);
+        err.println("chaos: warning: " + printable(warning));
+    }
+
+    /** A message may quote a manifest or another program, whose control characters must not reach the terminal. */
+    private static String printable(String text) {
+        return TextLayout.withoutColours(text)
+                .lines()
+                .map(TextLayout::printable)
+                .collect(Collectors.joining("\n"));
     }
 
     private static Console of(List<String> commandOptions, PrintStream out, PrintStream err) {

@@ -3,6 +3,7 @@ package aeterna.chaos.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.format.SuggestedCommands;
+import aeterna.chaos.model.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -76,5 +77,19 @@ class ConsoleTest {
             System.setErr(usual);
         }
         assertThat(bytes.toString(StandardCharsets.UTF_8)).isEqualTo(safe + safe);
+    }
+
+    @Test
+    void aNameInAnErrorCannotControlTheTerminal() {
+        var written = new ByteArrayOutputStream();
+        var stream = new PrintStream(written, true, StandardCharsets.UTF_8);
+        var console = new Console(stream, stream, true, 80);
+
+        console.say(new Problem("no Service web\u001b]0;title\u0007:\n    line 2", "Rename \u001b[2Jit."));
+        console.warn("web\u009b2J");
+
+        assertThat(written.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly(
+                        "chaos: no Service web ]0;title :", "    line 2", "  Rename it.", "chaos: warning: web 2J");
     }
 }
