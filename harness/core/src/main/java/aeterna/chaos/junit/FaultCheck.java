@@ -18,8 +18,8 @@ final class FaultCheck implements BeforeEachCallback {
             selection.requireNodes(
                     faults,
                     planned,
-                    capability -> ScenarioExtension.harness(request)
-                            .expectedCapabilities(request.testbed())
+                    capability -> ScenarioExtension.start(context)
+                            .attempt(() -> ScenarioExtension.harness(request).expectedCapabilities(request.testbed()))
                             .contains(capability));
         }
     }

@@ -18,6 +18,7 @@ import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -27,10 +28,19 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** Resolves the parameters of scenarios. All scenarios of one process share one run and one report. */
-public final class ScenarioExtension implements ParameterResolver {
+public final class ScenarioExtension implements BeforeAllCallback, ParameterResolver {
     private static final Namespace STORE = Namespace.create(ScenarioExtension.class);
     private static final Set<Class<?>> GIVEN =
             Set.of(Runner.class, Session.class, RunRequest.class, Targets.class, Topology.class, Timekeeper.class);
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        start(context).requireNone();
+    }
+
+    static FailedStart start(ExtensionContext context) {
+        return new FailedStart(context.getRoot().getStore(STORE));
+    }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -98,10 +108,12 @@ public final class ScenarioExtension implements ParameterResolver {
         var request = ScenarioRun.request(context);
         requireTopology(scenario, scenario.getAnnotation(ChaosScenario.class).topology(), request);
         return Optional.ofNullable(ScenarioRun.store(context).get(Session.class, Session.class))
-                .orElseGet(() -> context.getRoot()
-                        .getStore(STORE)
-                        .getOrComputeIfAbsent(OpenSession.class, key -> open(request, context), OpenSession.class)
-                        .session());
+                .orElseGet(() -> start(context)
+                        .attempt(() -> context.getRoot()
+                                .getStore(STORE)
+                                .getOrComputeIfAbsent(
+                                        OpenSession.class, key -> open(request, context), OpenSession.class)
+                                .session()));
     }
 
     /** Rejects a topology that is not equivalent to the scenario's. */

@@ -162,7 +162,9 @@ public final class ScenarioRun {
 
         /** The {@link Problem} among the causes, or else the root cause. */
         static RuntimeException reason(Throwable thrown) {
-            var problem = ExceptionUtils.throwableOfType(thrown, Problem.class);
+            var problem = thrown instanceof FailedStart.NotStarted notStarted
+                    ? notStarted.problem()
+                    : ExceptionUtils.throwableOfType(thrown, Problem.class);
             var root = problem != null ? problem : ExceptionUtils.getRootCause(thrown);
             return root instanceof RuntimeException defect ? defect : new IllegalStateException(root.toString(), root);
         }

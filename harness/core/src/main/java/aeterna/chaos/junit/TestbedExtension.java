@@ -15,6 +15,7 @@ import aeterna.chaos.wiring.RunRequest;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Map;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -24,8 +25,13 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * Resolves test parameters for the testbed, its images and the steady stack. Each is created on first use. The testbed keeps running
  * after the process exits.
  */
-public final class TestbedExtension implements ParameterResolver {
+public final class TestbedExtension implements BeforeAllCallback, ParameterResolver {
     private static final Namespace STORE = Namespace.create(TestbedExtension.class);
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        new FailedStart(context.getRoot().getStore(STORE)).requireNone();
+    }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
@@ -44,8 +50,9 @@ public final class TestbedExtension implements ParameterResolver {
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         var store = context.getRoot().getStore(STORE);
-        var kept = store.getOrComputeIfAbsent(
-                KeptTestbed.class, key -> KeptTestbed.make(ScenarioRun.request(context)), KeptTestbed.class);
+        var kept = new FailedStart(store)
+                .attempt(() -> store.getOrComputeIfAbsent(
+                        KeptTestbed.class, key -> KeptTestbed.make(ScenarioRun.request(context)), KeptTestbed.class));
         var type = parameter.getParameter().getType();
         if (Stacks.isStack(type)) {
             return ScenarioExtension.stackAs(
