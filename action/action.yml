@@ -104,7 +104,7 @@ runs:
       id: download
       if: steps.plan.outputs.download != ''
       continue-on-error: true # The next step fails instead, with an explanation.
-      uses: actions/download-artifact@v4 # Later versions omit the artifact's directory if only one matches.
+      uses: actions/download-artifact@v7
       with:
         pattern: ${{ steps.plan.outputs.download }}
         path: ${{ steps.plan.outputs.state }}/downloads
@@ -126,7 +126,7 @@ runs:
 
     - name: Set up Java
       if: steps.restore.outputs.final != 'true' && inputs.java-version != ''
-      uses: actions/setup-java@v4
+      uses: actions/setup-java@v5
       with:
         distribution: temurin
         java-version: ${{ inputs.java-version }}
@@ -154,7 +154,7 @@ runs:
     - name: Upload the report
       id: upload
       if: always() && steps.restore.outcome == 'success'
-      uses: actions/upload-artifact@v4
+      uses: actions/upload-artifact@v6
       with:
         name: ${{ steps.plan.outputs.artifact }}
         path: ${{ steps.plan.outputs.state }}/result

@@ -32,10 +32,11 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: ./action
         with:
           free-disk: true
+          arguments: --image-source=real # A run must not pass on a substitute.
           select: ${{ inputs.scenario || (env.MODE != 'nightly' && 'gate' || '') }}
           gate: ${{ env.MODE == 'gate' }}
           baseline: ${{ env.MODE == 'gate' && hashFiles('.github/chaos-baseline.json') != '' && '.github/chaos-baseline.json' || '' }}

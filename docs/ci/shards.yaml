@@ -14,7 +14,7 @@ jobs:
       matrix:
         shard: [1/2, 2/2]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - id: chaos
         uses: YOUR_ORG/aeterna-chaos/action@COMMIT
         with:
@@ -26,7 +26,7 @@ jobs:
     if: always() # GitHub counts a required job that was skipped as passed.
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - id: chaos
         uses: YOUR_ORG/aeterna-chaos/action@COMMIT
         with:

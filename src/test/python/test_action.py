@@ -212,6 +212,16 @@ class ActionTest(unittest.TestCase):
         self.assertEqual((job.code, history(job), arguments(job, "down")), (0, ["0", "3", "0"], []), job.log)
         self.assertEqual(self.merge(failing="download-artifact").code, 3)
 
+    def test_a_merge_finds_a_single_shard(self) -> None:
+        self.shard(1, 1)
+        job = self.merge()
+        self.assertEqual((job.code, history(job)), (1, ["1"]), job.log)
+
+    def test_a_rerun_after_a_failed_earlier_step_is_told_why_it_is_refused(self) -> None:
+        job = self.rerun(0)
+        self.assert_refused(job)
+        self.assertRegex(job.page.read_text(), "an earlier step.*push a commit")
+
     def test_no_rerun_erases_a_broken_shard(self) -> None:
         self.shard(1, 1)
         self.shard(2, 0)

@@ -160,20 +160,22 @@ class Job:
         return code, self._expand({key: about["value"] for key, about in action["outputs"].items()}, context)
 
     def _stand_in(self, uses: str, given: dict[str, str]) -> int:
-        fails = uses == f"actions/{self.failing}@v4"
-        if uses == "actions/checkout@v4":
+        fails = uses.startswith(f"actions/{self.failing}@")
+        if uses == "actions/checkout@v6":
             shutil.copytree(self.run.repository, self.workspace, dirs_exist_ok=True)
-        elif uses == "actions/download-artifact@v4":
+        elif uses == "actions/download-artifact@v7":
             # A pattern that matches nothing is not an error. A download that fails may leave some files.
             lost = shutil.ignore_patterns("exit-code", "history.jsonl") if fails else None
-            for artifact in self.run.artifacts.glob(given["pattern"]):
-                shutil.copytree(artifact, Path(given["path"], artifact.name), ignore=lost)
-        elif uses == "actions/upload-artifact@v4":
+            matches = list(self.run.artifacts.glob(given["pattern"]))
+            for artifact in matches:
+                # A single match gets no directory of its own.
+                shutil.copytree(artifact, Path(given["path"], artifact.name if len(matches) > 1 else ""), ignore=lost, dirs_exist_ok=True)
+        elif uses == "actions/upload-artifact@v6":
             # An artifact cannot be replaced. Links are followed, and hidden files are left out.
             artifact = self.run.artifacts / given["name"]
             fails |= artifact.exists()
             if not fails:
                 shutil.copytree(given["path"], artifact, ignore=shutil.ignore_patterns(".*"))
         else:
-            assert uses == "actions/setup-java@v4", f"{uses} has no stand-in"
+            assert uses == "actions/setup-java@v5", f"{uses} has no stand-in"
         return int(fails)

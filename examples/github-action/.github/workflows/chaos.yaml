@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
 
       # The testbed loads the image from Docker. With the commit as its tag, a rerun of this job can resume the run.
       - name: Build the image
