@@ -3,6 +3,8 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -23,10 +25,16 @@ type bridgeFilterReport struct {
 // not. Without the module, a pod cannot reach a Service whose endpoint is on its own node. Since 27.3, Docker does not
 // load it by default. The module stays loaded on the host.
 func runBridgeFilter(args []string, out io.Writer) error {
-	if len(args) > 0 {
-		return usageError{"bridgefilter: takes no options"}
+	flags := flag.NewFlagSet("bridgefilter", flag.ContinueOnError)
+	dryRun := flags.Bool("dry-run", false, "only report")
+	if err := parseFlags(flags, args); err != nil {
+		return err
 	}
-	return json.NewEncoder(out).Encode(ensureBridgeFilter("/", modprobeBridgeFilter))
+	load := modprobeBridgeFilter
+	if *dryRun {
+		load = func() error { return errors.New("dry run") }
+	}
+	return json.NewEncoder(out).Encode(ensureBridgeFilter("/", load))
 }
 
 func ensureBridgeFilter(root string, load func() error) bridgeFilterReport {

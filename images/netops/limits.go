@@ -2,6 +2,7 @@ package main
 
 import (
 	"encoding/json"
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -33,13 +34,15 @@ type limitReport struct {
 // runLimits reports the sysctls that are too low, and raises them if it has permission. They keep the new values until
 // the host reboots.
 func runLimits(args []string, out io.Writer) error {
-	if len(args) > 0 {
-		return usageError{"limits: takes no options"}
+	flags := flag.NewFlagSet("limits", flag.ContinueOnError)
+	dryRun := flags.Bool("dry-run", false, "only report")
+	if err := parseFlags(flags, args); err != nil {
+		return err
 	}
-	return raiseLimits("/proc/sys", json.NewEncoder(out))
+	return raiseLimits("/proc/sys", *dryRun, json.NewEncoder(out))
 }
 
-func raiseLimits(dir string, lines *json.Encoder) error {
+func raiseLimits(dir string, dryRun bool, lines *json.Encoder) error {
 	for _, limit := range kernelLimits {
 		file := path.Join(dir, strings.ReplaceAll(limit.setting, ".", "/"))
 		text, err := os.ReadFile(file)
@@ -53,7 +56,7 @@ func raiseLimits(dir string, lines *json.Encoder) error {
 		if present >= limit.minimum {
 			continue
 		}
-		raised := os.WriteFile(file, []byte(strconv.FormatUint(limit.minimum, 10)), 0) == nil
+		raised := !dryRun && os.WriteFile(file, []byte(strconv.FormatUint(limit.minimum, 10)), 0) == nil
 		if err := lines.Encode(limitReport{limit.setting, present, limit.minimum, raised}); err != nil {
 			return err
 		}

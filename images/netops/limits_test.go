@@ -23,7 +23,11 @@ func TestOnlyALimitThatIsTooLowIsRaised(t *testing.T) {
 	}
 	low, high := write("fs.inotify.max_user_instances", "128\n"), write("kernel.pid_max", "4194304\n")
 	var out bytes.Buffer
-	if err := raiseLimits(dir, json.NewEncoder(&out)); err != nil {
+	if err := raiseLimits(dir, true, json.NewEncoder(&out)); err != nil || !strings.Contains(out.String(), `"raised":false`) {
+		t.Fatalf("the dry run reported %s, %v", out.String(), err)
+	}
+	out.Reset()
+	if err := raiseLimits(dir, false, json.NewEncoder(&out)); err != nil {
 		t.Fatal(err)
 	}
 	if want := `{"setting":"fs.inotify.max_user_instances","present":128,"least":1024,"raised":true}` + "\n"; out.String() != want {

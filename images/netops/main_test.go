@@ -36,7 +36,7 @@ func TestUsageErrorsExitWithTwoAndAReason(t *testing.T) {
 		"serve me":                              "takes no options",
 		"end":                                   "at least one --container",
 		"load look":                             "at least one --container",
-		"limits all":                            "takes no options",
+		"limits all":                            "unexpected argument",
 		"disk fill":                             "absolute --path",
 		"reach --wanted {":                      "reach: --wanted",
 		"reach --wanted [] --timeout 0s":        "must be positive",

@@ -178,6 +178,7 @@ class LauncherTest {
     void noInstallMayStandAnywhere() throws Exception {
         assertThat(run(Map.of(), "--no-install", "list", "faults")).contains("arguments list|faults\n");
         assertThat(run(Map.of(), "--no-install", "up", "--bare")).contains("arguments up|--bare|--no-install\n");
+        assertThat(run(Map.of(), "explore", "--no-install")).contains("arguments explore|--no-install\n");
     }
 
     @Test

@@ -47,7 +47,8 @@ public record Diagnosis(String subject, State state, String seen, String remedy,
         record StartEngine() implements AutoFix {
             @Override
             public String toString() {
-                return "start dockerd";
+                return "start dockerd, which keeps running; without CAP_SYS_RESOURCE, first make "
+                        + EngineSetup.RUNTIME_PATH + " the default runtime in " + EngineSetup.CONFIG;
             }
         }
 

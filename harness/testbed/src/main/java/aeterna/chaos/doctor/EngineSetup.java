@@ -24,7 +24,7 @@ record EngineSetup(Host host, Path home, Duration timeout, Timekeeper time) {
     static final String RUNTIME = "runc-without-sys-resource";
     static final String CONFIG = "/etc/docker/daemon.json";
     private static final String LOG = "/var/log/aeterna-chaos-dockerd.log";
-    private static final String RUNTIME_PATH = "/usr/local/bin/" + RUNTIME;
+    static final String RUNTIME_PATH = "/usr/local/bin/" + RUNTIME;
     private static final Duration STARTING = Duration.ofSeconds(10);
     private static final int TAIL_LINES = 15;
 

@@ -349,4 +349,10 @@ class DoctorTest {
         Files.createDirectories(file.getParent());
         Files.writeString(file, text);
     }
+
+    @Test
+    void startingDockerNamesTheFilesThatItMayChange() {
+        assertThat(new AutoFix.StartEngine().toString())
+                .contains("/etc/docker/daemon.json", "/usr/local/bin/runc-without-sys-resource");
+    }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** Checks and installs the prerequisites of a testbed; used as a picocli mixin. */
 public final class Prerequisites {
-    @Option(names = "--no-install", description = "Do not install missing prerequisites.")
+    @Option(names = "--no-install", description = "Do not install missing packages, or start Docker.")
     private boolean noInstall;
 
     /** Installs missing tools if that is allowed. Otherwise the command that needs a tool reports it. */
@@ -40,7 +40,7 @@ public final class Prerequisites {
         }
         show(cliContext, diagnoses, fixes);
         var out = cliContext.out();
-        out.println("Applying these fixes (use --no-install to only check):");
+        out.println("Changing this machine (use --no-install to only check):");
         fixes.forEach(fix -> out.println("  " + fix));
         installer.apply(fixes, diagnoses, cliContext.progress());
         return doctor.examine();

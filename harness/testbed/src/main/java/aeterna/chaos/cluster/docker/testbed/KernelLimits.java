@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  */
 record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
     /**
-     * Raises limits that are too low and loads {@code br_netfilter}. Each change is reported, and lasts until the host reboots.
+     * Raises limits that are too low and loads {@code br_netfilter}. Each change is announced first, and lasts until the host reboots.
      *
      * @param node the nodes' image
      * @throws Problem naming what cannot be changed from here
@@ -27,11 +27,12 @@ record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
     }
 
     private void loadBridgeFilter(Image node, Progress progress) {
+        if (!isMissing(netops.apply(Stream.of("bridgefilter", "--dry-run")).get(0))) {
+            return;
+        }
+        progress.report("loading the kernel module br_netfilter on the Docker host, until it reboots");
         var report = netops.apply(Stream.of("bridgefilter")).get(0);
-        var state = report.get("state").asString();
-        if (state.equals("loaded")) {
-            progress.report("loaded the kernel module br_netfilter");
-        } else if (state.equals("missing") && node.flavour() == Image.Flavour.OFFLINE) {
+        if (isMissing(report) && node.flavour() == Image.Flavour.OFFLINE) {
             // Upstream's nodes manage without: k3s writes a rule for which the kernel loads it, and kind's network has
             // no bridge.
             throw new Problem(
@@ -41,13 +42,20 @@ record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
         }
     }
 
+    private static boolean isMissing(JsonNode report) {
+        return report.get("state").asString().equals("missing");
+    }
+
     private void raiseLimits(Progress progress) {
-        var low = netops.apply(Stream.of("limits"));
-        low.stream()
-                .filter(limit -> limit.get("raised").asBoolean())
-                .forEach(limit -> progress.report("raised " + inWords(limit)));
-        var stay =
-                low.stream().filter(limit -> !limit.get("raised").asBoolean()).toList();
+        var low = netops.apply(Stream.of("limits", "--dry-run"));
+        if (low.isEmpty()) {
+            return;
+        }
+        low.forEach(
+                limit -> progress.report("raising a sysctl of the Docker host, until it reboots: " + inWords(limit)));
+        var stay = netops.apply(Stream.of("limits")).stream()
+                .filter(limit -> !limit.get("raised").asBoolean())
+                .toList();
         if (!stay.isEmpty()) {
             throw new Problem(
                     "kernel limits on the Docker host are too low for the nodes: "
