@@ -68,19 +68,13 @@ done
 # shellcheck disable=SC2086 # one argument for each
 docker save $references | docker -H "$there" load -q
 
-# Replaces an image on the remote daemon with one built from the Dockerfile in the given directory.
-replace() {
-  docker build -q -t "$here-$1" --build-arg "IMAGE=$(image "$1")" "$2" >/dev/null
-  docker -H "$there" rmi "$(image "$1")" >/dev/null # Podman would keep both, and start the first
-  docker save "$here-$1" | docker -H "$there" load -q
-  docker -H "$there" tag "$here-$1" "$(image "$1")"
-}
 if [ $version = 2 ] && [ "$(docker info -f '{{.CgroupVersion}}')" = 1 ]; then
-  for node in node kind-node; do
-    ! image $node >/dev/null || replace $node src/test/cgroups/no-controllers
+  for name in node kind-node metrics-server; do
+    reference=$(image $name) || continue
+    variant=$(src/test/cgroups/no-controllers/build $name "$reference")
+    docker -H "$there" rmi "$reference" >/dev/null # Podman would keep both, and start the first
+    docker save "$variant" | docker -H "$there" load -q
+    docker -H "$there" tag "$variant" "$reference"
   done
-  mkdir "$work/metrics-server"
-  src/test/cgroups/no-controllers/metrics-server "$work/metrics-server"
-  replace metrics-server "$work/metrics-server"
 fi
 DOCKER_HOST=$there "$@"

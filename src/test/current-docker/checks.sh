@@ -4,8 +4,6 @@ set -euo pipefail
 cd "$(dirname "$0")/../../.."
 # shellcheck source=/dev/null
 . .ci/common
-export CHAOS_TOPOLOGY=src/test/three-workers.yaml
-testbed=(--name "$CHAOS_TESTBED" --topology "$CHAOS_TOPOLOGY" --image-source offline)
 
 fail() { echo "FAILED: $*" >&2 && exit 1; }
 image() { docker image ls --format '{{.Repository}}:{{.Tag}}' "aeterna-chaos/$1"; }
@@ -17,19 +15,71 @@ void() {
   result=3
 }
 
-stage "current Docker: its settings"
+# Prints a tool's version, and checks it. Usage: version PATTERN COMMAND...
+version() {
+  local found
+  found=$("${@:2}")
+  echo "${found%%$'\n'*}"
+  [[ $found =~ $1 ]] || fail "'${*:2}' does not match $1"
+}
+
+# Both in MiB. Docker's directories belong to root, so a container measures them.
+used_disk() {
+  docker run --rm -v /var/lib/docker:/docker:ro -v /var/lib/containerd:/containerd:ro -v "$HOME:/home:ro" "$(image busybox)" \
+    sh -c 'du -smxc /docker /containerd /home 2>/dev/null | tail -n 1 | cut -f 1'
+}
+free_memory() { awk '$1 == "MemAvailable:" { print int($2 / 1024) }' /proc/meminfo; }
+
+stage "current Docker: the machine"
 id
-docker version --format '{{range .Server.Components}}{{.Name}} {{.Version}}, {{end}}API {{.Server.MinAPIVersion}} or later'
-docker buildx version
 [ "$(id -u)" != 0 ] || fail "the user is root"
-[[ $(docker info --format '{{.DriverStatus}}') == *io.containerd.snapshotter* ]] || fail "Docker does not use the containerd store"
+version 'Apache Maven 3\.9\..*Java version: 25' mvn -B -version
+version '^javac 25' javac -version
+version '^v4\.' helm version --short
+version '^Docker (2[89]|[3-9][0-9])\..* cgroup v2$' docker info --format 'Docker {{.ServerVersion}} on cgroup v{{.CgroupVersion}}'
+version 'io\.containerd\.snapshotter' docker info --format '{{.DriverStatus}}'
+docker buildx version
 [ "$(docker run --rm "$(image busybox)" sh -c 'ulimit -n')" = 1024 ] || fail "containers do not start with 1,024 open files"
 
-stage "current Docker: the website example"
-proven "${testbed[@]}" --stack examples/website/stack.yaml kill-pod-abruptly power-off-node isolate-node || void $?
+stage "current Docker: the README's first command"
+[[ ! -e target && ! -e ~/.m2/repository && -z $(image netops) ]] || fail "something was built or downloaded before"
+read -r -a first_command < <(sed -n 's|^\./chaos run \([^#]*\).*|\1|p' README.md)
+mkdir target
+disk=$(used_disk)
+free_memory >target/free-memory
+while sleep 2; do free_memory; done >>target/free-memory &
+sampler=$!
+trap 'kill $sampler' EXIT
+proven "${first_command[@]}" || void $?
+kill $sampler
+trap - EXIT
+[ -n "$(image netops)" ] || fail "netops was not built"
+memory=$(awk 'NR == 1 { first = least = $1 } $1 < least { least = $1 } END { print first - least }' target/free-memory)
+echo "It took $memory MiB of memory at most, and $(($(used_disk) - disk)) MiB of disk beside the loaded images."
 files=$(./chaos kubectl exec --namespace website deploy/web -- sh -c 'ulimit -n')
 echo "A pod may open $files files."
 [ "$files" -gt 1024 ] || fail "the pod has Docker's soft limit"
+
+stage "current Docker: a chart"
+proven --stack src/test/helm/stack.yaml sound || void $?
+./chaos down
+
+stage "current Docker: a scenario through Maven"
+# Without the options of .ci/common, which would repeat a BROKEN scenario.
+scenario() { MAVEN_OPTS='' mvn -B -ntp verify -Pchaos '-Dit.test=AeternaPodLossScenario#theOthersServeOnWhenAPodDies'; }
+if scenario 2>&1 | tee target/scenario.log; then
+  grep -q 'Tests run: 1, Failures: 0, Errors: 0, Skipped: 0' target/scenario.log || fail "Maven did not run the scenario"
+else
+  grep -q 'VOID: ' target/scenario.log || fail "the scenario failed"
+  void 3
+fi
+./chaos down
+
+export CHAOS_TESTBED=aeterna-chaos CHAOS_TOPOLOGY=src/test/three-workers.yaml
+testbed=(--topology "$CHAOS_TOPOLOGY" --image-source offline)
+
+stage "current Docker: pod and network faults"
+proven "${testbed[@]}" --stack examples/website/stack.yaml kill-pod-abruptly isolate-node || void $?
 
 stage "current Docker: an image that Docker exports without its layers"
 # Docker has unpacked these layers already, so it skips their compressed form.
