@@ -15,7 +15,7 @@ here=aeterna-chaos-current-docker
 clone=/home/developer/checkout
 # They stand for the images that a user pulls. netops is missing, because every checkout builds it.
 needed=(base node pause busybox registry coredns local-path metrics-server nginx nats
-  api s3 postgresql cloudnative-pg pgbouncer barman-cloud qdrant redis dragonfly-operator opal)
+  api s3 postgresql-18 cloudnative-pg pgbouncer barman-cloud qdrant redis dragonfly-operator opal)
 context=$(mktemp -d)
 
 as_developer() { docker exec -i --user developer --workdir $clone "$here" "$@"; }

@@ -10,7 +10,7 @@ postgres:
     postgres: ghcr.io/cloudnative-pg/postgresql:18.7-minimal-trixie         # without Barman, which the backup plugin provides
     postgres-operator: ghcr.io/cloudnative-pg/cloudnative-pg:1.30.2
   # The recipe in images/ for each of the images above.
-  built: {postgres: postgresql, postgres-operator: cloudnative-pg}
+  built: {postgres: postgresql-18, postgres-operator: cloudnative-pg}
   # Override with another URL or a file: --operator postgres=...
   operator: https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v1.30.2/releases/cnpg-1.30.2.yaml
   operatorSha256: ea4cc355b394e10661d30c6b409cefb19029dd973bccb76b1ed8c789985bc68c

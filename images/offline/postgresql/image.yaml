@@ -1,4 +1,4 @@
-about: PostgreSQL 15 as CloudNativePG's instance manager wants it
+about: Debian's PostgreSQL 15, the base of the images postgres and patroni
 from: base
 # CloudNativePG reads the major version from the tag.
 version: "15"

@@ -39,7 +39,7 @@ class AeternaProviderTest {
         var recipes = Stacks.localBuilds(Path.of(""));
 
         assertThat(recipes.apply(postgres.operator().orElseThrow())).contains("cloudnative-pg");
-        assertThat(recipes.apply(postgres.images().get("postgres"))).contains("postgresql");
+        assertThat(recipes.apply(postgres.images().get("postgres"))).contains("postgresql-18");
         assertThat(recipes.apply("nginx:1")).isEmpty();
     }
 
