@@ -1,4 +1,4 @@
-about: Debian's PostgreSQL 15, the base of the images postgres and patroni
+about: PostgreSQL 15 as CloudNativePG's instance manager wants it
 from: base
 # CloudNativePG reads the major version from the tag.
 version: "15"

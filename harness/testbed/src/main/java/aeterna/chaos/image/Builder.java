@@ -219,6 +219,13 @@ final class Builder {
         }
     }
 
+    /** Whether this machine has a server for conda-forge, and the recipe has packages for its architecture. */
+    boolean canFetchConda(Recipe recipe) {
+        return recipe.conda().stream()
+                        .anyMatch(one -> one.runsOn(compiler.platform().architecture()))
+                && compiler.condaForge().server().isPresent();
+    }
+
     private List<CondaPackage> condaPackages(Recipe recipe) {
         var architecture = compiler.platform().architecture();
         var packages =

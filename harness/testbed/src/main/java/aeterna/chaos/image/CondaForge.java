@@ -38,9 +38,7 @@ record CondaForge(Programs programs, Map<String, String> environment, Retries re
 
     /** Downloads packages into a directory. Returns the error, or empty on success. */
     Optional<String> fetch(List<CondaPackage> packages, Path folder) {
-        var channels = Optional.of(environment.getOrDefault("CONDA_CHANNEL_ALIAS", ""))
-                .filter(mirror -> !mirror.isBlank())
-                .or(this::configuredAlias);
+        var channels = server();
         if (channels.isEmpty()) {
             return Optional.of(
                     "no server for conda-forge is configured. Install micromamba, mamba or conda, or set CONDA_CHANNEL_ALIAS");
@@ -71,6 +69,13 @@ record CondaForge(Programs programs, Map<String, String> environment, Retries re
         } finally {
             client.connectionPool().evictAll();
         }
+    }
+
+    /** Empty if the user has neither a conda tool nor a mirror. */
+    Optional<String> server() {
+        return Optional.of(environment.getOrDefault("CONDA_CHANNEL_ALIAS", ""))
+                .filter(mirror -> !mirror.isBlank())
+                .or(this::configuredAlias);
     }
 
     private Optional<String> configuredAlias() {

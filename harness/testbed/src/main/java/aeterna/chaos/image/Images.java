@@ -100,9 +100,17 @@ public final class Images {
         Set<String> there = engineCommand.references();
         var found = new LinkedHashMap<String, Image>();
         for (String name : names) {
-            have(recipes.get(name), there).ifPresent(image -> found.put(name, image));
+            have(buildable(name, there), there).ifPresent(image -> found.put(name, image));
         }
         return found;
+    }
+
+    /** The named recipe, or its alternative if its image is missing and this machine cannot get its packages. */
+    private Recipe buildable(String name, Set<String> there) {
+        var recipe = recipes.get(name);
+        return recipes.withoutConda(name)
+                .filter(any -> !there.contains(recipe.tag()) && !builder.canFetchConda(recipe))
+                .orElse(recipe);
     }
 
     private Optional<Image> have(Recipe recipe, Set<String> there) {
@@ -165,7 +173,7 @@ public final class Images {
         pullAbsent(upstream, there, progress);
         var missing = new ArrayList<String>();
         for (String name : names) {
-            Recipe recipe = recipes.get(name);
+            Recipe recipe = buildable(name, there);
             if (have(recipe, there).isEmpty()) {
                 if (mode == ImageMode.REAL && recipe.real().isPresent()) {
                     throw new Problem(
@@ -236,7 +244,11 @@ public final class Images {
     /** The named recipes and their bases whose images are missing. */
     public List<Recipe> unbuilt(Collection<String> names) {
         Set<String> there = engineCommand.references();
-        return recipes.withBases(names).stream()
+        return recipes
+                .withBases(names.stream()
+                        .map(name -> buildable(name, there).name())
+                        .toList())
+                .stream()
                 .filter(recipe -> !there.contains(recipe.tag()))
                 .toList();
     }

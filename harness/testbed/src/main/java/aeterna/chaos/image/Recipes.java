@@ -108,6 +108,11 @@ public final class Recipes {
                 .map(this::get);
     }
 
+    /** The recipe that takes the place of one whose conda-forge packages a machine cannot get. */
+    Optional<Recipe> withoutConda(String name) {
+        return file(name).textAt("withoutConda").map(this::get);
+    }
+
     /** The named recipes and their bases, in dependency order. */
     List<Recipe> withBases(Collection<String> names) {
         var ordered = new LinkedHashMap<String, Recipe>();
@@ -135,6 +140,7 @@ public final class Recipes {
                         "harness",
                         "wheels",
                         "conda",
+                        "withoutConda",
                         "expect"));
         reading.add(name);
         Optional<Recipe> from = file.find("from").map(value -> {

@@ -260,6 +260,34 @@ class ImagesTest {
     }
 
     @Test
+    void aRecipeWhoseCondaPackagesAreOutOfReachGivesWayToItsAlternative() throws IOException {
+        RecipeFolder.plain(recipes, "older", "from: base");
+        var recipe = Files.createDirectory(recipes.resolve("store")).resolve("image.yaml");
+        Files.writeString(recipe.resolveSibling("Dockerfile"), "FROM scratch");
+        try (var channel = new CondaChannel("db")) {
+            var text = "{about: a store, withoutConda: older, conda: [" + channel.packages() + "]}";
+            Files.writeString(recipe, text);
+            assertThat(store()).as("without a server").contains("/older:");
+
+            condaMirror = channel.environment();
+            Files.writeString(recipe, text.replace("linux-", "osx-"));
+            assertThat(store()).as("on another platform").contains("/older:");
+
+            Files.writeString(recipe, text);
+            assertThat(store()).contains("/store:");
+            condaMirror = Map.of();
+            assertThat(store()).as("once it is built").contains("/store:");
+        }
+    }
+
+    private String store() {
+        return images(ImageMode.OFFLINE)
+                .ensure(List.of("store"), progress)
+                .get("store")
+                .reference();
+    }
+
+    @Test
     void anEngineWithoutTheClassicBuilderUsesItsOwn() {
         programs.when(
                 "docker build",
