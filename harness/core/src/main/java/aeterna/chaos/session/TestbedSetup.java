@@ -141,11 +141,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             ensureOn(testbed, AddOn.ALL);
         } else if (!created.testbedIsOurs()) {
             checkRoomOnReuse();
-            OtherStacks.notice(
-                            testbed.cluster(),
-                            Stream.concat(Stream.of(plan.namespace()), plan.otherNamespaces().stream())
-                                    .toList())
-                    .ifPresent(tell);
+            var own = Stream.concat(Stream.of(plan.namespace()), plan.otherNamespaces().stream())
+                    .toList();
+            OtherStacks.awaitDeletion(testbed.cluster(), own);
+            OtherStacks.notice(testbed.cluster(), own).ifPresent(tell);
         }
         return testbed;
     }

@@ -38,6 +38,13 @@ public final class OtherStacks {
                         + ". Remove " + removal + "the whole testbed with `./chaos down`");
     }
 
+    /** Waits until those of the namespaces that are being deleted are gone. Their objects would look deployed, and then vanish. */
+    public static void awaitDeletion(Cluster cluster, Collection<String> namespaces) {
+        namespaces.stream()
+                .filter(namespace -> isBeingDeleted(namespace, cluster))
+                .forEach(cluster::deleteNamespace);
+    }
+
     private static boolean isBeingDeleted(String namespace, Cluster cluster) {
         return ObjectId.ofNamespace(namespace)
                 .read(cluster)

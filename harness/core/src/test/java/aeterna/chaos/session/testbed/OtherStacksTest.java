@@ -47,4 +47,15 @@ class OtherStacksTest {
         cluster.objects.put("Namespace/blog", "{metadata: {deletionTimestamp: '2030-01-01T00:00:00Z'}}");
         assertThat(OtherStacks.notice(cluster, List.of("shop"))).isEmpty();
     }
+
+    @Test
+    void onlyANamespaceThatIsBeingDeletedIsAwaited() {
+        var cluster = new FakeCluster();
+        cluster.objects.put("Namespace/blog", "{metadata: {deletionTimestamp: '2030-01-01T00:00:00Z'}}");
+        cluster.objects.put("Namespace/shop", "{metadata: {name: shop}}");
+
+        OtherStacks.awaitDeletion(cluster, List.of("shop", "blog", "new"));
+
+        assertThat(cluster.acts).singleElement().asString().contains("blog");
+    }
 }
