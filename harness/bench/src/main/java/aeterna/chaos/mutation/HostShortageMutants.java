@@ -17,6 +17,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import java.util.List;
 
 /** Misses that a shortage of the host's CPUs explains, and similar ones that it must not excuse. */
@@ -49,6 +50,17 @@ final class HostShortageMutants {
                         "times out for ever on a host that was overloaded before the fault",
                         unproven(Reason.OVERLOADED),
                         s -> s.overloaded(0.7).unhealthy(after(1)).store().hangs(after(0))),
+                defect(
+                        "a rollout is stuck while requests time out on an overloaded host",
+                        unproven(Reason.STUCK),
+                        s -> s.overloaded(0.7)
+                                .sees(20, at -> new RunEvent.FaultStuck(at, "web-2 is not ready"))
+                                .store()
+                                .hangs(after(0))),
+                defect(
+                        "a rollout is stuck while an overloaded host serves",
+                        broken("faultCompletes", Reason.STUCK),
+                        s -> s.overloaded(0.7).sees(20, at -> new RunEvent.FaultStuck(at, "web-2 is not ready"))),
                 defect(
                         "times out for ever, and saturates the host only after the fault",
                         late(Reason.NEVER_RECOVERED),

@@ -43,8 +43,15 @@ public final class OverloadedHistory {
         }
         var outages =
                 new IntervalIndex<>(explained, Outage::from, outage -> outage.open() ? Long.MAX_VALUE : outage.to());
-        return Optional.of(new History(
-                history.entries().stream().map(entry -> without(outages, entry)).toList()));
+        // Pods that time out also fail their probes, which stalls a rollout for as long as the overload lasts.
+        var window = history.began().judging().window().toNanos();
+        return Optional.of(new History(history.entries().stream()
+                .filter(entry -> !(entry instanceof RunEvent.FaultStuck stuck
+                        && outages.touching(stuck.at() - window, stuck.at())
+                                .findAny()
+                                .isPresent()))
+                .map(entry -> without(outages, entry))
+                .toList()));
     }
 
     private static boolean timedOut(List<Op> bad, Client client) {
