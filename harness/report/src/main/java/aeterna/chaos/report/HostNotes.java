@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** What a result says about the CPUs of its host. */
 final class HostNotes {
+    /** If a third of the requests fail for this many intervals, at least 19 runs in 20 show a disruption. */
+    static final int PARTIAL_ERRORS = 24;
+
     private HostNotes() {}
 
     /** Notes without measurements, so that many results can share a footnote. */
@@ -42,7 +45,7 @@ final class HostNotes {
                 .filter(shortage -> shortage.response() == RunEvent.ShortageResponse.PROCEED);
     }
 
-    /** One failed request is a stray error, so a defect must last for two intervals to be seen for certain. */
+    /** One failed request is a stray error, so a defect must last for two intervals to be seen for certain, even if it fails all. */
     private static Optional<String> lowered(History history) {
         return history.externalClients().stream()
                 .map(Client::spacing)
@@ -51,6 +54,7 @@ final class HostNotes {
                         && history.injectedAt().isPresent())
                 .map(longest -> "request rates were lowered to as little as " + history.fittedPercent()
                         + "% to fit the host, so errors or data loss that last less than "
-                        + Words.of(longest.multipliedBy(2)) + " could be missed");
+                        + Words.of(longest.multipliedBy(2)) + " could be missed, or less than "
+                        + Words.of(longest.multipliedBy(PARTIAL_ERRORS)) + " if a third of the requests fail");
     }
 }
