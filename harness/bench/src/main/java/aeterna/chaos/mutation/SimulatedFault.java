@@ -109,7 +109,7 @@ public final class SimulatedFault implements OneShotFault, HeldFault {
     public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
         List<Undo> undo = held ? List.of(new Undo.Thaw(new TreeSet<>(Set.of(NODE)))) : List.of();
         var planned = new Injected(BlastRadius.of(List.of(POD), List.of(NODE), List.of()), undo);
-        return new PreparedActs(planned, this::look, (clock, again) -> inject(again), () -> {});
+        return new PreparedActs(planned, this::look, (clock, again) -> inject(() -> again.accept(planned)), () -> {});
     }
 
     private void inject(Runnable again) throws InterruptedException {

@@ -135,6 +135,7 @@ final class WorldFault implements OneShotFault, HeldFault {
         var pod = WorldPods.NAMESPACE + "/" + (step.unrelated() ? WorldPods.UNRELATED : WorldPods.replica(0));
         List<Undo> undo =
                 step.duration() > 0 ? List.of(new Undo.Thaw(new TreeSet<>(Set.of(nodes().get(first))))) : List.of();
+        var planned = new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), undo);
         PreparedActs.SerialActs acts = (clock, again) -> {
             inject(first);
             if (witnessFails == 0) {
@@ -143,15 +144,11 @@ final class WorldFault implements OneShotFault, HeldFault {
             }
             for (var next = first + 1; next < end; next++) {
                 clock.pause(seconds(steps.get(next).at() - now()));
-                again.run();
+                again.accept(planned);
                 inject(next);
             }
         };
-        return new PreparedActs(
-                new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), undo),
-                () -> new Observation(seen(first), pod),
-                acts,
-                () -> {});
+        return new PreparedActs(planned, () -> new Observation(seen(first), pod), acts, () -> {});
     }
 
     private void inject(int step) {

@@ -113,7 +113,8 @@ final class RunningFault implements FaultInProgress {
         var limit = injectionLimit();
         try {
             time.within(limit, () -> {
-                preparedFault.inject(time, () -> notes.record(new RunEvent.ActedAgain(time.nanos())));
+                preparedFault.inject(
+                        time, next -> notes.record(new RunEvent.ActedAgain(time.nanos(), Optional.of(next))));
                 return null;
             });
         } catch (StuckFault refused) {

@@ -73,7 +73,7 @@ public final class DegradeNetwork implements HeldFault {
         var means = testbed.traffic().means(how);
         var matrix = Reachability.ofNodes(testbed);
         return new PreparedAct(
-                new Injected(blastRadius, List.of(new Undo.ClearTraffic(tag))),
+                new Injected(blastRadius, List.of(new Undo.ClearTraffic(tag))).degrading(how),
                 () -> sight(testbed, matrix, near, far, means, tag),
                 () -> testbed.traffic().degrade(tag, flows, how));
     }

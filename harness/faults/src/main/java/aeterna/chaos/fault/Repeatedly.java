@@ -147,7 +147,7 @@ public final class Repeatedly implements OneShotFault {
                         if (i > 0) {
                             time.pause(every);
                             current.set(next(turns.get(), testbed, random, time));
-                            again.run();
+                            again.accept(current.get().planned());
                         }
                         current.get().inject(time);
                         awaitLanded(current.get(), time);

@@ -114,7 +114,7 @@ public final class Together implements HeldFault {
                         if (i > 0) {
                             time.pause(between);
                             if (!between.isZero()) {
-                                again.run();
+                                again.accept(parts.get(i).aimed().planned());
                             }
                         }
                         parts.get(i).aimed().inject(time, again);

@@ -69,7 +69,7 @@ public record UpgradeNodes(Duration timeout, Duration pause) implements OneShotF
                                 .prepare(testbed, random);
                         require(Extent.NOTHING, drain, node, time);
                         if (!done.isEmpty()) {
-                            again.run();
+                            again.accept(drain.planned());
                         }
                         drain.inject(time);
                         require(Extent.LANDED, drain, node, time);

@@ -84,7 +84,7 @@ class StuckFaultsTest {
 
             Repeatedly.eachOf(faults, 7, ofSeconds(1))
                     .prepare(new FakeWorld().testbed(), new Random(seed))
-                    .inject(time, again::incrementAndGet);
+                    .inject(time, next -> again.incrementAndGet());
 
             assertThat(done).containsExactlyInAnyOrder(0, 1, 2, 3, 4, 5, 6);
             assertThat(again).hasValue(6);

@@ -12,8 +12,16 @@ import java.util.TreeSet;
 
 /** The entries that format 3 and later formats added. */
 public sealed interface RunEvent extends Entry {
-    /** A repeating fault was injected again. Recovery is measured from each injection. */
-    record ActedAgain(long at) implements RunEvent {}
+    /**
+     * A further fault of a sequence or a repetition was injected. Recovery is measured from each injection.
+     *
+     * @param planned what this injection does; empty before format 9
+     */
+    record ActedAgain(long at, Optional<Injected> planned) implements RunEvent {
+        public ActedAgain(long at) {
+            this(at, Optional.empty());
+        }
+    }
 
     /** The cluster accepted the fault's request and never completed it, such as a roll-out whose new pods are never Ready. */
     record FaultStuck(long at, String what) implements RunEvent {}

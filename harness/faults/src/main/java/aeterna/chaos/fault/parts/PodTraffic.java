@@ -9,6 +9,7 @@ import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.parts.Reachability.Route;
 import aeterna.chaos.model.Degradation;
+import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Place;
@@ -131,18 +132,24 @@ public final class PodTraffic {
                                 .map(pod -> Flow.leaving(Place.of(pod.node()), network(pod))))
                 .toList();
         return prepared(
-                tag, live -> lookAtCut(tag, live), () -> testbed.traffic().block(tag, dropped));
+                planned(tag),
+                live -> lookAtCut(tag, live),
+                () -> testbed.traffic().block(tag, dropped));
     }
 
     /** Delays these packets, or drops a share of them. */
     public PreparedFault degrade(String tag, Degradation how) {
         return prepared(
-                tag,
+                planned(tag).degrading(how),
                 live -> lookAtDegradation(tag, how, live),
                 () -> testbed.traffic().degrade(tag, flows.stream().distinct().toList(), how));
     }
 
-    private PreparedFault prepared(String tag, Function<List<Route>, Observation> look, PreparedAct.Act act) {
+    private Injected planned(String tag) {
+        return TargetResolver.onPods(pods, List.of(new Undo.ClearTraffic(tag)));
+    }
+
+    private PreparedFault prepared(Injected planned, Function<List<Route>, Observation> look, PreparedAct.Act act) {
         if (targeted.isEmpty()) {
             throw new Problem(
                     "no targeted connection of " + BlastRadiusCheck.some(TargetResolver.ids(pods))
@@ -151,7 +158,7 @@ public final class PodTraffic {
                             + " declare them as containerPorts.");
         }
         return new PreparedAct(
-                TargetResolver.onPods(pods, List.of(new Undo.ClearTraffic(tag))),
+                planned,
                 () -> {
                     var live = live(targeted);
                     return live.isEmpty()

@@ -3,6 +3,7 @@ package aeterna.chaos.fault.parts;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Witness;
 import aeterna.chaos.time.Timekeeper;
+import java.util.function.Consumer;
 
 /** A prepared fault with several injections. {@code upkeep} reapplies it while it is in place. */
 public record PreparedActs(Injected planned, Witness witness, SerialActs acts, PreparedAct.Act upkeep)
@@ -10,17 +11,17 @@ public record PreparedActs(Injected planned, Witness witness, SerialActs acts, P
     /** The injections, in order. */
     @FunctionalInterface
     public interface SerialActs {
-        /** Runs {@code again} just before each injection except the first. */
-        void go(Timekeeper time, Runnable again) throws Exception;
+        /** Calls {@code again} just before each injection except the first. */
+        void go(Timekeeper time, Consumer<Injected> again) throws Exception;
     }
 
     @Override
     public void inject(Timekeeper time) throws Exception {
-        inject(time, () -> {});
+        inject(time, next -> {});
     }
 
     @Override
-    public void inject(Timekeeper time, Runnable again) throws Exception {
+    public void inject(Timekeeper time, Consumer<Injected> again) throws Exception {
         acts.go(time, again);
     }
 

@@ -3,6 +3,7 @@ package aeterna.chaos.fault.parts;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Witness;
 import aeterna.chaos.time.Timekeeper;
+import java.util.function.Consumer;
 
 /** A fault whose target is resolved and that is ready to be injected. */
 public interface PreparedFault {
@@ -22,9 +23,9 @@ public interface PreparedFault {
     /**
      * As {@link #inject(Timekeeper)}, for a caller that measures the recovery from each of several injections.
      *
-     * @param again runs just before each injection except the first
+     * @param again gets what each injection except the first does, just before it
      */
-    default void inject(Timekeeper time, Runnable again) throws Exception {
+    default void inject(Timekeeper time, Consumer<Injected> again) throws Exception {
         inject(time);
     }
 
