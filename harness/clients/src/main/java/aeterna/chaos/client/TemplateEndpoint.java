@@ -3,7 +3,6 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.client.http.AnswerTraits;
 import aeterna.chaos.client.http.HttpConversation;
 import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.client.http.HttpPlan;
@@ -70,7 +69,7 @@ public final class TemplateEndpoint implements CustomEndpoint {
         timeout = Timeouts.question(deadline);
         user = new HttpUser(plan, HttpUrl.get(address), transport, timeout, time, usual);
         records = plan.read().map(any -> new HttpRecords(plan, usual, Timeouts.longer(READ_BACK, deadline), time));
-        readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions()));
+        readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions(), time, usual));
     }
 
     /**
@@ -356,7 +355,7 @@ public final class TemplateEndpoint implements CustomEndpoint {
             if (sent.reply().outcome() != Op.Outcome.OK) {
                 return sent.reply();
             }
-            return baseline.mismatch(kind, AnswerTraits.of(steps.get(steps.size() - 1), sent.lastAnswer()), sent)
+            return baseline.mismatch(kind, steps.get(steps.size() - 1), sent)
                     .map(Reply::unknown)
                     .orElse(sent.reply());
         }

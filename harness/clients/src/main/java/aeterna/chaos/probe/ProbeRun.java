@@ -32,10 +32,10 @@ final class ProbeRun implements AutoCloseable {
         clients = workload.start(time, entry -> (mayComeLate(entry) ? ledger : log).record(entry));
     }
 
-    /** The harness stops fetching the log when the clients are idle. It needs the logins earlier, to decide how long it observes. */
+    /** The harness stops fetching the log when the clients are idle. It needs logins and rate limits earlier, during its observation. */
     private static boolean mayComeLate(Entry entry) {
         return entry instanceof LedgerEvent.ClientNoticed notice
-                ? !notice.kind().isLogin()
+                ? !notice.kind().isLogin() && !notice.kind().isAboutRateLimit()
                 : entry instanceof LedgerEvent;
     }
 

@@ -103,7 +103,7 @@ final class ClientLedger implements AutoCloseable {
             return;
         }
         authoritative.forEach(found ->
-                missing.removeIf(key -> found.copies().getOrDefault(key, Ledger.CORRUPTED) != Ledger.CORRUPTED));
+                missing.removeIf(key -> found.copies().getOrDefault(key, Ledger.CORRUPTED) >= 0));
         missedOnce.addAll(missing);
         var now = clock.nanos();
         var awaited = new HashSet<>(missing);

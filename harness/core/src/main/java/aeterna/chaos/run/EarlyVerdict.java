@@ -1,6 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.check.LoginOutages;
+import aeterna.chaos.check.UsedUpRateLimits;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Phase;
@@ -88,7 +89,9 @@ final class EarlyVerdict {
             }
             if (!CpuStarvation.of(history).mayExcuse(finding, promise::judge)) {
                 missed.put(promise, now - measured.toNanos());
-                if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()) {
+                if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()
+                        && UsedUpRateLimits.excuse(promise, finding, history, promise::judge)
+                                .isEmpty()) {
                     progress.report("already BROKEN: " + finding.statement());
                 }
                 return;

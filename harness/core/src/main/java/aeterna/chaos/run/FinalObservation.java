@@ -1,6 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -65,6 +66,8 @@ record FinalObservation(
         var unsteady = steadiness.unsteadyAt();
         return (unsteady < redundant
                         || by - unsteady > experiment.judging().quiet().toNanos())
+                // The logins come first, because the requests cost more to evaluate.
+                && LoginOutages.sampled(notes.history())
                 && clients.recovered(lastEvent, by);
     }
 

@@ -4,6 +4,7 @@ import aeterna.chaos.check.ClientReach;
 import aeterna.chaos.check.ClientReach.UnreachedTargets;
 import aeterna.chaos.check.ImmovableVolumes;
 import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.check.UsedUpRateLimits;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -42,7 +43,8 @@ import java.util.stream.Collectors;
  *   <li>If the fault is <i>stuck</i>, such as a drain that never completes, only safety promises stand. The implicit check that
  *       the fault completes is then BROKEN.
  *   <li>After a missed step, a miss stands, but a kept promise proves nothing about the whole schedule.
- *   <li>A miss is excused if the testbed's volumes or {@link CpuStarvation} explain it. A safety violation never is.
+ *   <li>A miss is excused if a rate limit that the clients used up, the testbed's volumes or {@link CpuStarvation} explain it.
+ *       A safety violation never is.
  * </ol>
  *
  * @param notTested what a HELD verdict does not cover
@@ -84,7 +86,9 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         implicit.stream()
                 .filter(check -> experiment.waived().stream().noneMatch(id -> PromiseIds.covers(id, check.id())))
                 .map(check -> weigh(check, judge(check, history), starvation))
-                .filter(finding -> finding.missed() || finding.reason() == Reason.HARNESS_ERROR)
+                .filter(finding -> finding.missed()
+                        || finding.reason() == Reason.HARNESS_ERROR
+                        || finding.reason() == Reason.CLIENT_FAILED)
                 .forEach(findings::add);
         return decidedBy(Verdict.BROKEN, findings)
                 .or(() -> voided.or(() -> missed)
@@ -103,9 +107,12 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
 
     private static Finding weigh(Promise promise, Finding finding, CpuStarvation starvation) {
         Function<History, Finding> checker = other -> judge(promise, other);
+        var history = starvation.history();
         return promise.safety()
                 ? finding
-                : starvation.weigh(promise, ImmovableVolumes.weigh(finding, starvation.history(), checker), checker);
+                : UsedUpRateLimits.excuse(promise, finding, history, checker)
+                        .orElseGet(() ->
+                                starvation.weigh(promise, ImmovableVolumes.weigh(finding, history, checker), checker));
     }
 
     /** In an experiment that proves nothing, a safety violation still stands, and any other miss stays on record. */

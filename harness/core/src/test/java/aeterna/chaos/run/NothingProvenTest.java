@@ -309,7 +309,7 @@ class NothingProvenTest extends RunnerRig {
         var result = run(rig.experiment().under(unread).inject(rig.fault));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .isEqualTo("no acknowledged write lost: the writes of write new could not be read back");
+                .isEqualTo("no acknowledged write lost: the writes of client write new could not be read back");
     }
 
     @Test

@@ -41,6 +41,7 @@ public final class BlindSpots {
             spots.errors(clients).ifPresent(notes::add);
             spots.slowResponses(clients).ifPresent(notes::add);
             TimedOutConnections.note(history).ifPresent(notes::add);
+            LoginOutages.notes(history).forEach(notes::add);
         }
         if (spots.promised("isolation").findAny().isPresent()) {
             notes.add("isolation not tested for predicate reads");

@@ -112,14 +112,15 @@ public final class HistoryView {
     public Map<String, Integer> stored(String client) {
         var endpoints = history.endpoints();
         Predicate<String> writers = name -> endpoints.apply(name).equals(client);
-        NoAcknowledgedWriteLost.unproven(promise, Ledger.of(history, writers)).ifPresent(finding -> {
-            throw missing(finding);
-        });
+        NoAcknowledgedWriteLost.unproven(promise, Ledger.of(history, writers), history)
+                .ifPresent(finding -> {
+                    throw missing(finding);
+                });
         read = true;
         return history.all(Entry.ReadBack.class)
                 .filter(back -> back.authoritative() && writers.test(back.client()))
                 .flatMap(back -> back.copies().entrySet().stream())
-                .filter(found -> found.getValue() != Ledger.CORRUPTED)
+                .filter(found -> found.getValue() >= 0)
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
     }
 

@@ -23,6 +23,15 @@ import java.util.stream.Stream;
 
 /** Judges the logins that clients measure. They are too rare for an error budget, so only a single failure is a stray error. */
 public final class LoginOutages {
+    /** A defect that fails a third of the logins lets this many succeed in a row in 4 % of the runs. */
+    private static final int IN_A_ROW = 8;
+
+    /** The same in less than 1 %. Once a login has failed, such a defect is likelier. */
+    private static final int IN_A_ROW_AFTER_FAILURE = 12;
+
+    /** Rare logins do not prolong the observation further. */
+    private static final Duration LONGEST_SAMPLE = Duration.ofMinutes(2);
+
     private LoginOutages() {}
 
     /**
@@ -48,6 +57,35 @@ public final class LoginOutages {
     /** Whether each endpoint that measures logins has had one succeed since an event, and none fail or be refused afterwards. */
     public static boolean workSince(History history, long event) {
         return lastAttempts(history).allMatch(last -> last.kind() == Notice.LOGIN_SUCCEEDED && last.at() >= event);
+    }
+
+    /** Whether the latest logins of each endpoint are enough to show that no share of them keeps failing. */
+    public static boolean sampled(History history) {
+        return attempts(history).stream().allMatch(LoginOutages::sampled);
+    }
+
+    private static boolean sampled(List<ClientNoticed> attempts) {
+        var failed = attempts.stream().anyMatch(attempt -> attempt.kind() == Notice.LOGIN_FAILED);
+        var streak = streak(attempts);
+        return streak.size() >= (failed ? IN_A_ROW_AFTER_FAILURE : IN_A_ROW)
+                || (!streak.isEmpty()
+                        && streak.get(streak.size() - 1).at() - streak.get(0).at() >= LONGEST_SAMPLE.toNanos());
+    }
+
+    /** The successes since the last failure. */
+    private static List<ClientNoticed> streak(List<ClientNoticed> attempts) {
+        var results = conclusive(attempts).toList();
+        return results.subList(
+                results.stream().map(ClientNoticed::kind).toList().lastIndexOf(Notice.LOGIN_FAILED) + 1,
+                results.size());
+    }
+
+    /** For a HELD result that has too few logins. */
+    static Stream<String> notes(History history) {
+        return attempts(history).stream()
+                .filter(own -> streak(own).size() < IN_A_ROW)
+                .map(own -> "client " + own.get(0).endpoint()
+                        + " measured too few logins to notice that a share of them fails");
     }
 
     static Optional<String> failingAtEnd(History history) {
@@ -78,9 +116,28 @@ public final class LoginOutages {
                                 "the last login of client " + last.endpoint()
                                         + " was rate-limited. Raise 'loginEvery', or the test user's limit")
                         .withReason(Reason.CLIENT_FAILED));
-        return Stream.concat(late, unmeasured)
+        var intermittent = attempts(history).stream()
+                .filter(own -> relapsed(own, from) && !sampled(own))
+                .map(
+                        own -> Finding.of(
+                                promise,
+                                Verdict.VOID,
+                                "some logins of client " + own.get(0).endpoint()
+                                        + " failed, and too few succeeded afterwards to show that this has ended. Lower 'loginEvery'"));
+        return Stream.of(late, unmeasured, intermittent)
+                .flatMap(findings -> findings)
                 .max(Comparator.comparing(finding -> finding.verdict() == Verdict.BROKEN))
                 .orElse(requests);
+    }
+
+    /** Whether logins failed again after one had succeeded. */
+    private static boolean relapsed(List<ClientNoticed> attempts, long from) {
+        return conclusive(attempts)
+                .filter(attempt -> attempt.at() >= from)
+                .map(attempt -> attempt.kind() == Notice.LOGIN_FAILED)
+                .dropWhile(failed -> !failed)
+                .dropWhile(failed -> failed)
+                .anyMatch(failed -> failed);
     }
 
     private static Optional<Finding> judge(

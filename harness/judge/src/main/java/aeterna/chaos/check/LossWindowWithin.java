@@ -1,5 +1,6 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.check.data.DamagedRecords;
 import aeterna.chaos.check.data.Expiry;
 import aeterna.chaos.check.data.NoAcknowledgedWriteLost;
 import aeterna.chaos.check.data.OldWrites;
@@ -53,9 +54,9 @@ record LossWindowWithin(Duration window, String store) implements SafetyPromise 
     }
 
     private Finding ownWrites(History history, Predicate<String> clients) {
-        var corruption = NoAcknowledgedWriteLost.corruption(this, history, clients);
-        if (corruption.isPresent()) {
-            return corruption.get();
+        var damage = DamagedRecords.of(this, history, clients);
+        if (damage.isPresent()) {
+            return damage.get();
         }
         var ledger = Ledger.of(history, clients);
         var acknowledged = ledger.acknowledged().size();

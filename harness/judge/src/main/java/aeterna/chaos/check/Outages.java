@@ -5,6 +5,7 @@ import aeterna.chaos.consistency.SortedLongs;
 import aeterna.chaos.model.AbsentReads;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import java.time.Duration;
@@ -153,6 +154,10 @@ public final class Outages {
                 .map(absent::judged)
                 .collect(Collectors.groupingBy(Op::client, Collectors.toCollection(ArrayList::new)));
         byName.values().forEach(each -> each.sort(Comparator.comparingLong(Op::scheduled)));
+        var unreadable = Ledger.unreadable(history, client -> true);
+        if (!unreadable.isEmpty()) {
+            byName.values().forEach(each -> leaveToTheLedger(each, unreadable));
+        }
         history.externalClients()
                 .forEach(client -> ops.put(client, byName.getOrDefault(client.name(), new ArrayList<>())));
         Map<String, Stalls> stalls = new HashMap<>();
@@ -165,6 +170,19 @@ public final class Outages {
                         history.judgedUntil(client),
                         absent))
                 .toList();
+    }
+
+    /** The errors of unreadable records are damage to data and no outage, as long as other records are served. */
+    private static void leaveToTheLedger(List<Op> ops, Set<String> unreadable) {
+        var serving = true;
+        for (var i = 0; i < ops.size(); i++) {
+            var op = ops.get(i);
+            if (op.kind() != Op.Kind.READ || !unreadable.contains(op.key())) {
+                serving = op.ok();
+            } else if (serving && op.outcome() == Op.Outcome.FAIL) {
+                ops.set(i, op.asServed());
+            }
+        }
     }
 
     Client client() {

@@ -19,11 +19,11 @@ import java.util.stream.Stream;
  *
  * @param acknowledged writes that the stack confirmed
  * @param unknown writes without a definite response; they may or may not be stored
- * @param lost acknowledged, but not found with the written value, and not {@linkplain #expired expired}
+ * @param lost acknowledged, but not found with the written value and in its final state, and not {@linkplain #expired expired}
  * @param duplicated found more than once
  * @param stale acknowledged and found, but missing on a lagging instance
  * @param resurrected refused, but found
- * @param unread the clients whose acknowledged writes could not be read back
+ * @param unread the clients whose writes could not all be read back
  */
 public record Ledger(
         SortedSet<String> acknowledged,
@@ -35,6 +35,12 @@ public record Ledger(
         SortedSet<String> unread) {
     /** In a read-back, in place of the number of copies: the key is stored with another value than the written one. */
     public static final int CORRUPTED = -1;
+
+    /** In the same place: the record lacks the final state that those before the fault reached, such as a finished job. */
+    public static final int UNFINISHED = -2;
+
+    /** In the same place: the record only returned errors while others were served. */
+    public static final int UNREADABLE = -3;
 
     private static final Duration READING = Duration.ofSeconds(5);
 
@@ -74,7 +80,7 @@ public record Ledger(
                     });
                 });
 
-        var corrupted = corrupted(history, clients);
+        var marks = marks(history, clients);
         var expired = expired(history, clients);
         var lost = new TreeSet<String>();
         var unread = new TreeSet<String>();
@@ -82,10 +88,14 @@ public record Ledger(
             var author = authors.get(key);
             if (!kept.containsKey(author)) {
                 unread.add(author);
-            } else if ((!kept.get(author).contains(key) && !expired.contains(key)) || corrupted.contains(key)) {
+            } else if (marks.containsKey(key)
+                    ? marks.get(key) != UNREADABLE
+                    : !kept.get(author).contains(key) && !expired.contains(key)) {
                 lost.add(key);
             }
         }
+        var unreadable = marked(UNREADABLE, history, clients);
+        unreadable.stream().filter(authors::containsKey).map(authors::get).forEach(unread::add);
 
         var stale = new TreeSet<String>();
         history.all(Entry.ReadBack.class)
@@ -99,7 +109,7 @@ public record Ledger(
         var resurrected = new TreeSet<String>();
         kept.values().stream()
                 .flatMap(Collection::stream)
-                .filter(refused::contains)
+                .filter(key -> refused.contains(key) && !unreadable.contains(key))
                 .forEach(resurrected::add);
         return new Ledger(acknowledged, unknown, lost, duplicated, stale, resurrected, unread);
     }
@@ -134,18 +144,40 @@ public record Ledger(
         return oldestLost < oldestFound && newestLost - READING.toNanos() < oldestFound;
     }
 
-    /** The keys that were found only with a wrong value, whether or not their writes were acknowledged. */
-    public static SortedSet<String> corrupted(History history, Predicate<String> clients) {
+    /** The keys whose best reading has that mark, such as {@link #CORRUPTED}, whether or not their writes were acknowledged. */
+    public static SortedSet<String> marked(int mark, History history, Predicate<String> clients) {
+        var marks = marks(history, clients);
+        marks.values().removeIf(other -> other != mark);
+        return new TreeSet<>(marks.keySet());
+    }
+
+    private static Map<String, Integer> marks(History history, Predicate<String> clients) {
         var reads = history.all(Entry.ReadBack.class)
                 .filter(read -> read.authoritative() && clients.test(read.client()))
                 .toList();
-        var keys = new TreeSet<String>();
+        var marks = new HashMap<String, Integer>();
         reads.forEach(read -> read.copies().forEach((key, copies) -> {
-            if (copies == CORRUPTED) {
-                keys.add(key);
+            if (copies < 0) {
+                marks.merge(key, copies, Math::max);
             }
         }));
-        keys.removeIf(key -> reads.stream().anyMatch(read -> read.copies().getOrDefault(key, 0) > 0));
+        marks.keySet()
+                .removeIf(key -> reads.stream().anyMatch(read -> read.copies().getOrDefault(key, 0) > 0));
+        return marks;
+    }
+
+    /**
+     * The acknowledged keys that stayed unreadable in a healthy stack. While pods are missing, or after an early end, such keys may only
+     * be waiting for their server.
+     */
+    public static SortedSet<String> unreadable(History history, Predicate<String> clients) {
+        var keys = marked(UNREADABLE, history, clients);
+        if (keys.isEmpty()
+                || history.voided().isPresent()
+                || !history.last(Entry.Looked.class).map(Entry.Looked::steady).orElse(true)) {
+            return new TreeSet<>();
+        }
+        keys.retainAll(writes(history).filter(Op::acknowledged).map(Op::key).collect(Collectors.toSet()));
         return keys;
     }
 

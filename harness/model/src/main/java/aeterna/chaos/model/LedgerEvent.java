@@ -113,6 +113,16 @@ public sealed interface LedgerEvent extends Entry {
         LOGIN_SUCCEEDED,
         LOGIN_FAILED,
         LOGIN_RATE_LIMITED,
+        /** This and the following four kinds are new in format 9. The text has the fields and values, and supersedes earlier ones. */
+        RECORDS_UNFINISHED,
+        /** Several final states were accepted, or none was seen. */
+        FINAL_STATE_UNCERTAIN,
+        /** The text is the error for one of them. */
+        RECORDS_UNREADABLE,
+        /** From now on, the requests that fail get HTTP 429. */
+        RATE_LIMITED,
+        /** A request failed in another way, which ends that period. */
+        FAILED_OTHERWISE,
         /** The text is a token or a cookie. It goes to the mask, and is never stored. */
         CREDENTIAL;
 
@@ -121,9 +131,17 @@ public sealed interface LedgerEvent extends Entry {
             return this == LOGIN_SUCCEEDED || this == LOGIN_FAILED || this == LOGIN_RATE_LIMITED;
         }
 
+        /** Whether it begins or ends a period of HTTP 429. */
+        public boolean isAboutRateLimit() {
+            return this == RATE_LIMITED || this == FAILED_OTHERWISE;
+        }
+
         /** Whether it belongs beside the verdict. */
         public boolean qualifiesVerdict() {
-            return this == SESSION_ENDED || this == FIELDS_NOT_COMPARED || this == IDS_REUSED;
+            return this == SESSION_ENDED
+                    || this == FIELDS_NOT_COMPARED
+                    || this == IDS_REUSED
+                    || this == FINAL_STATE_UNCERTAIN;
         }
     }
 

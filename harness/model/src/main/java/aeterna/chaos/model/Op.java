@@ -148,6 +148,12 @@ public record Op(
         return outcome == Outcome.OK;
     }
 
+    /** The same request as if it had been served, for a checker that finds its failure explained otherwise. */
+    @API(status = INTERNAL)
+    public Op asServed() {
+        return new Op(client, kind, connection, scheduled, sent, ended, Outcome.OK, key, "", instance, timeline);
+    }
+
     /** Whether this is a successful write. */
     public boolean acknowledged() {
         return kind == Kind.WRITE && ok();

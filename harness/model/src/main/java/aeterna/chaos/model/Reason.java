@@ -83,7 +83,7 @@ public enum Reason {
     WATCH_GAP,
     /** Acknowledged writes could not be read back. */
     UNREADABLE,
-    /** A container client exited, went silent, stalled or violated its protocol, or an HTTP client's token or read stopped working. */
+    /** A container client exited, went silent, stalled or violated its protocol, or an HTTP client's own requests stopped working. */
     CLIENT_FAILED,
     /** A background load ended before the experiment. */
     LOAD_FAILED,

@@ -39,7 +39,7 @@ final class BenchApplicationsCommand extends Benchmark {
             defaultValue = "1")
     private long seed;
 
-    private record JudgedApp(boolean sound, Verdict verdict) {}
+    private record JudgedApp(Verdict right, Verdict verdict) {}
 
     @Override
     public Integer call() throws IOException {
@@ -48,25 +48,27 @@ final class BenchApplicationsCommand extends Benchmark {
         var verdicts = IntStream.range(0, count)
                 .parallel()
                 .mapToObj(number -> judge(seed + number, runs))
-                .collect(Collectors.partitioningBy(
-                        JudgedApp::sound, Collectors.mapping(JudgedApp::verdict, Collectors.toList())));
-        var sound = verdicts.get(true);
-        var defective = verdicts.get(false);
+                .collect(Collectors.groupingBy(
+                        JudgedApp::right, Collectors.mapping(JudgedApp::verdict, Collectors.toList())));
+        var sound = verdicts.getOrDefault(Verdict.HELD, List.of());
+        var defective = verdicts.getOrDefault(Verdict.BROKEN, List.of());
+        var limited = verdicts.getOrDefault(Verdict.VOID, List.of());
         var met = List.of(
                 share(defective, "with a defect", Verdict.HELD, 0),
                 share(defective, "with a defect", Verdict.VOID, 10),
                 share(sound, "without a defect", Verdict.BROKEN, 1),
-                share(sound, "without a defect", Verdict.VOID, 3));
+                share(sound, "without a defect", Verdict.VOID, 3),
+                share(limited, "whose quota the client uses up", Verdict.BROKEN, 0));
         return exitCode(!met.contains(false));
     }
 
     private JudgedApp judge(long own, SimulatedRuns runs) {
         var app = GeneratedApp.of(own);
         var judged = AppExperiment.run(app, runs).judged();
-        if (count == 1 || judged.verdict() != (app.sound() ? Verdict.HELD : Verdict.BROKEN)) {
+        if (count == 1 || judged.verdict() != app.rightVerdict()) {
             out().printf("Seed %d is %s: %s%n  %s%n", own, judged.verdict(), judged.because(), app);
         }
-        return new JudgedApp(app.sound(), judged.verdict());
+        return new JudgedApp(app.rightVerdict(), judged.verdict());
     }
 
     private boolean share(List<Verdict> verdicts, String kind, Verdict wrong, int mostPercent) {

@@ -18,6 +18,19 @@ public enum AppDefect {
     FIELD_NOT_STORED,
     SWAPPED_ROWS,
     INCOMPLETE_POD,
+    /** The newest rows are answered with 500 for good. */
+    UNREADABLE_ROWS,
+    /** Jobs that were under way stay "running". */
+    STUCK_JOBS,
+    /** Jobs that were under way end as "failed". */
+    FAILED_JOBS,
+    LATER_JOBS_FAIL,
+    /** The polled list falls back to an empty one. */
+    EMPTY_LIST,
+    /** Every request gets 429 for 20 s. */
+    LOAD_SHEDDING,
+    /** Every third login fails, as if one of three pods had lost its session store. */
+    SOME_LOGINS_FAIL,
     NO_LOGIN,
     LATE_LOGIN,
     NO_WRITES,

@@ -7,12 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /** The database of a generated application. Times are in seconds. */
 final class AppOrders {
     private final GeneratedApp app;
     private final List<StoredOrder> rows = new ArrayList<>();
-    private boolean faulted;
+    private double fault = Double.POSITIVE_INFINITY;
     private double lastPodAsked = Double.POSITIVE_INFINITY;
 
     private static final class StoredOrder {
@@ -25,6 +26,8 @@ final class AppOrders {
         double created;
         double paid = Double.POSITIVE_INFINITY;
         boolean lost;
+        boolean unreadable;
+        boolean jobLost;
         boolean onEveryPod = true;
     }
 
@@ -36,7 +39,7 @@ final class AppOrders {
         var row = new StoredOrder();
         row.ref = ref;
         row.address = app.has(AppTrait.NORMALISED_TEXT) ? "mill lane" : "Mill Lane";
-        if (faulted && app.defect() == AppDefect.FIELD_NOT_STORED) {
+        if (now >= fault && app.defect() == AppDefect.FIELD_NOT_STORED) {
             row.address = null;
         }
         row.invoice = ref.hashCode();
@@ -50,8 +53,8 @@ final class AppOrders {
     }
 
     /** Damages the newest rows, as a failover does. */
-    void fault() {
-        faulted = true;
+    void fault(double now) {
+        fault = now;
         var newest = rows.subList(rows.size() - app.damaged(), rows.size());
         switch (app.defect()) {
             case LOST_ROWS -> newest.forEach(row -> row.lost = true);
@@ -64,8 +67,37 @@ final class AppOrders {
             case CHANGED_INVOICE -> newest.forEach(row -> row.invoice++);
             case SWAPPED_ROWS -> Collections.swap(rows, rows.size() - 1, rows.size() - 1 - app.damaged());
             case INCOMPLETE_POD -> newest.forEach(row -> row.onEveryPod = false);
+            case UNREADABLE_ROWS -> newest.forEach(row -> row.unreadable = true);
+            case STUCK_JOBS, FAILED_JOBS -> newest.forEach(row -> row.jobLost = row.created + jobTime() > now);
             default -> {}
         }
+    }
+
+    boolean unreadable(int id) {
+        return id < rows.size() && rows.get(id).unreadable;
+    }
+
+    private double jobTime() {
+        if (app.has(AppTrait.QUICK_JOBS)) {
+            return 0;
+        }
+        return app.has(AppTrait.SLOW_JOBS) ? 14 : 2.8;
+    }
+
+    private String jobState(int id, double now) {
+        var row = rows.get(id);
+        var done = row.created + jobTime();
+        if (app.has(AppTrait.JOB_BACKLOG) && done > fault && now >= fault) {
+            done += row.created < fault ? 20 : 9;
+        }
+        if (now < done || (row.jobLost && app.defect() == AppDefect.STUCK_JOBS)) {
+            return now - row.created < 0.8 ? "queued" : "running";
+        }
+        if (row.jobLost || (app.defect() == AppDefect.LATER_JOBS_FAIL && row.created >= fault)) {
+            return "failed";
+        }
+        var draw = new SplittableRandom(100_000L * app.traits().size() + id).nextInt(40);
+        return app.has(AppTrait.CANCELLED_JOBS) && draw == 0 ? "cancelled" : "done";
     }
 
     List<String> recent() {
@@ -86,7 +118,7 @@ final class AppOrders {
         }
         var row = rows.get(id);
         row.views++;
-        var cached = app.has(AppTrait.CACHE) && !faulted;
+        var cached = app.has(AppTrait.CACHE) && now < fault;
         var lines = new ArrayList<>(row.lines);
         Collections.rotate(lines, app.has(AppTrait.UNORDERED_LINES) ? row.views : 0);
         var fields = new LinkedHashMap<String, Object>();
@@ -113,6 +145,7 @@ final class AppOrders {
                 case VIEW_COUNTER -> fields.put("views", row.views);
                 case EXPIRING_LINK -> fields.put("cancelUrl", now - row.created < 15 ? "/cancel" : null);
                 case BACKGROUND_JOB -> fields.put("mailed", now - row.created > 1);
+                case JOB_STATE -> fields.put("state", jobState(id, now));
                 case PERIODIC_JOB -> fields.put("rank", (int) now / 17);
                 default -> {}
             }

@@ -5,6 +5,7 @@ import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.time.Clock;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class AppServer implements Interceptor {
 
     synchronized void fault() {
         fault = now();
-        orders.fault();
+        orders.fault(fault);
         if (app.has(AppTrait.SESSIONS_LOST)) {
             podsBySession.clear();
         }
@@ -77,6 +78,10 @@ final class AppServer implements Interceptor {
         if (path.equals("/login")) {
             return login(pod);
         }
+        if ((app.has(AppTrait.USED_UP_QUOTA) && now() >= fault + 15)
+                || (suffers(AppDefect.LOAD_SHEDDING) && within(20))) {
+            return error(429);
+        }
         var reads = request.method().equals("GET");
         if (down() || (!reads && suffers(AppDefect.NO_WRITES))) {
             return reads && app.framework().pages ? error(500) : failure("/orders/new");
@@ -87,6 +92,9 @@ final class AppServer implements Interceptor {
         var order = ORDER.matcher(path);
         if (order.matches()) {
             var id = Integer.parseInt(order.group(1));
+            if (reads && orders.unreadable(id)) {
+                return error(500);
+            }
             if (reads) {
                 return orders.read(id, pod.equals(PODS.get(1)), now())
                         .map(this::success)
@@ -96,12 +104,19 @@ final class AppServer implements Interceptor {
             return stored(id);
         }
         if (reads) {
-            return success(Map.of("open", 1));
+            return success(Map.of("open", 1, "orders", Collections.nCopies(listed(), "order")));
         }
         var body = new Buffer();
         request.body().writeTo(body);
         var ref = Placeholder.ID.shape().matcher(body.readUtf8());
         return ref.find() ? stored(orders.create(ref.group(), now())) : error(404);
+    }
+
+    private int listed() {
+        if (app.has(AppTrait.DRAINING_LIST)) {
+            return now() < fault + 3 ? 1 + (int) now() % 3 : 0;
+        }
+        return suffers(AppDefect.EMPTY_LIST) ? 0 : 3;
     }
 
     private Response.Builder anonymousRead() {
@@ -127,7 +142,7 @@ final class AppServer implements Interceptor {
         logins.add(now());
         var session = "session-" + logins.size();
         var cookie = "csrf=" + session;
-        if (down() || suffers(AppDefect.NO_LOGIN) || (suffers(AppDefect.LATE_LOGIN) && within(25))) {
+        if (down() || loginFails()) {
             return failure("/login?error").addHeader("Set-Cookie", cookie);
         }
         if (app.has(AppTrait.SINGLE_SESSION)) {
@@ -137,6 +152,14 @@ final class AppServer implements Interceptor {
         var answer = (app.framework().pages ? redirect("/orders") : success(Map.of("name", "ada")))
                 .addHeader("Set-Cookie", cookie);
         return app.has(AppTrait.FLASH_COOKIE) ? answer.addHeader("Set-Cookie", "flash=welcome; Max-Age=5") : answer;
+    }
+
+    private boolean loginFails() {
+        var sinceFault = logins.stream().filter(at -> at >= fault).count();
+        return suffers(AppDefect.NO_LOGIN)
+                || (suffers(AppDefect.LATE_LOGIN) && within(25))
+                || (suffers(AppDefect.SOME_LOGINS_FAIL) && (sinceFault + app.damaged()) % 3 == 1)
+                || (app.has(AppTrait.STRAY_LOGIN_FAILURE) && sinceFault == 2);
     }
 
     private Response.Builder stored(int id) {

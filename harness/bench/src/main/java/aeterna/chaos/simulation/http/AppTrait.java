@@ -38,6 +38,22 @@ public enum AppTrait {
     EXPIRING_LINK,
     /** A job changes a field of each record after a second. */
     BACKGROUND_JOB,
+    /** A worker takes each order's state from "queued" through "running" to "done" within 3 s. */
+    JOB_STATE,
+    /** That job is done before the first read. */
+    QUICK_JOBS,
+    /** That job takes longer than the warm-up. */
+    SLOW_JOBS,
+    /** The fault's unfinished jobs start again after 20 s, and later ones wait for 9 s. */
+    JOB_BACKLOG,
+    /** One job in 40 ends as "cancelled". */
+    CANCELLED_JOBS,
+    /** The polled list has pending work, which is done soon after the fault. */
+    DRAINING_LIST,
+    /** The second login after the fault fails. */
+    STRAY_LOGIN_FAILURE,
+    /** The client's requests have used up their quota 15 s after the fault. The right verdict is VOID. */
+    USED_UP_QUOTA,
     /** A job changes a field of all records now and then. The stack file ignores that field. */
     PERIODIC_JOB,
     /** A page lists the newest records. */

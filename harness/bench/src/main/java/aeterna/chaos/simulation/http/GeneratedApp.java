@@ -1,5 +1,6 @@
 package aeterna.chaos.simulation.http;
 
+import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,21 +18,39 @@ public record GeneratedApp(WebFramework framework, Set<AppTrait> traits, AppDefe
         var random = new SplittableRandom(seed);
         var framework = List.of(WebFramework.values()).get(random.nextInt(WebFramework.values().length));
         var traits = EnumSet.allOf(AppTrait.class);
-        traits.removeIf(trait -> random.nextInt(10) >= (trait == AppTrait.LOGIN ? 7 : 3));
+        traits.removeIf(trait -> random.nextInt(100) >= percentWith(trait));
         var sound = new GeneratedApp(framework, traits, AppDefect.NONE, 0);
         var defects = Stream.of(AppDefect.values()).filter(sound::canHave).toList();
-        return random.nextBoolean()
+        return random.nextBoolean() || sound.has(AppTrait.USED_UP_QUOTA)
                 ? sound
                 : new GeneratedApp(
                         framework, traits, defects.get(random.nextInt(defects.size())), 1 << random.nextInt(7));
     }
 
+    private static int percentWith(AppTrait trait) {
+        return switch (trait) {
+            case LOGIN, JOB_STATE -> 70;
+            case USED_UP_QUOTA -> 3;
+            default -> 30;
+        };
+    }
+
     private boolean canHave(AppDefect other) {
         var checked = !has(AppTrait.UNCHECKED_WRITES);
+        // Slow jobs in a backlog end after the run.
+        var showsJobs = checked
+                && !framework.pages
+                && has(AppTrait.JOB_STATE)
+                && !(has(AppTrait.SLOW_JOBS) && has(AppTrait.JOB_BACKLOG));
         return switch (other) {
             case NONE -> false;
-            case NO_WRITES, LONG_OUTAGE -> true;
-            case NO_LOGIN, LATE_LOGIN -> has(AppTrait.LOGIN);
+            case NO_WRITES, LONG_OUTAGE, LOAD_SHEDDING -> true;
+            case NO_LOGIN, LATE_LOGIN, SOME_LOGINS_FAIL -> has(AppTrait.LOGIN);
+            // No run shows the final state of a job that outlasts the warm-up.
+            case STUCK_JOBS -> showsJobs && !has(AppTrait.QUICK_JOBS) && !has(AppTrait.SLOW_JOBS);
+            case FAILED_JOBS -> showsJobs && !has(AppTrait.QUICK_JOBS);
+            case LATER_JOBS_FAIL -> showsJobs;
+            case EMPTY_LIST -> !checked && !framework.pages && !has(AppTrait.DRAINING_LIST);
             case UNDONE_PAYMENTS -> checked && has(AppTrait.PAYMENT);
             // A page has no fields, so only the text that was written can be found in it.
             case CHANGED_INVOICE, SWAPPED_QUANTITIES -> checked && !framework.pages;
@@ -43,8 +62,11 @@ public record GeneratedApp(WebFramework framework, Set<AppTrait> traits, AppDefe
         return traits.contains(trait);
     }
 
-    public boolean sound() {
-        return defect == AppDefect.NONE;
+    public Verdict rightVerdict() {
+        if (defect != AppDefect.NONE) {
+            return Verdict.BROKEN;
+        }
+        return has(AppTrait.USED_UP_QUOTA) ? Verdict.VOID : Verdict.HELD;
     }
 
     /** Its client in a stack file. */

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Lists what a response has that a later one must not lack. Each trait reads as in "expected …". */
-public final class AnswerTraits {
+final class AnswerTraits {
     /** A key that looks like an id, a date or a host is data, and may disappear by itself. */
     private static final Pattern FIELD_NAME = Pattern.compile("[A-Za-z_@$][A-Za-z_-]{0,30}\\d?");
 
@@ -17,17 +17,18 @@ public final class AnswerTraits {
     private static final Pattern FAILURE = Pattern.compile("(?i)false|error|fail(ed|ure)?");
     private static final Set<String> NO_ERROR = Set.of("", "null", "false", "0", "\"\"", "{}", "[]");
 
+    private static final Set<String> REMARKS = Set.of("errors", "warnings", "messages");
+
     private AnswerTraits() {}
 
     /** The traits of the answer to a poll or a write. Those that the request's {@code expect} replaces are left out. */
-    public static Set<String> of(HttpStep request, HttpAnswer answer) {
+    static Set<String> of(HttpStep request, HttpAnswer answer, JsonNode json) {
         var traits = new LinkedHashSet<String>();
         // A form reports success and failure with the same status.
         if (request.expect().filter(check -> !check.headers().isEmpty()).isEmpty()) {
             answer.redirect().ifPresent(target -> traits.add("a redirect to " + withoutIds(target)));
         }
         if (request.expect().isEmpty()) {
-            var json = answer.json();
             traits.addAll(withKeys(answer, json));
             Stream.of("data", "result")
                     .filter(json::hasNonNull)
@@ -41,6 +42,16 @@ public final class AnswerTraits {
             }
         }
         return traits;
+    }
+
+    /** The number of entries in the lists at the top of an answer, or directly inside its envelope. */
+    static int entries(JsonNode json) {
+        return Stream.of(json, json.path("data"), json.path("result"))
+                        .flatMap(JsonNode::propertyStream)
+                        .filter(field -> field.getValue().isArray() && !REMARKS.contains(field.getKey()))
+                        .mapToInt(field -> field.getValue().size())
+                        .sum()
+                + (json.isArray() ? json.size() : 0);
     }
 
     /** The content type, and the kind of JSON. */

@@ -1,5 +1,6 @@
 package aeterna.chaos.client.http;
 
+import aeterna.chaos.client.ClientNotices;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.ParallelReads;
@@ -7,13 +8,18 @@ import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.http.HttpRecords.FetchedRecord;
 import aeterna.chaos.client.http.HttpRecords.RecordSource;
 import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.LedgerEvent.Notice;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.time.Clock;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
 /** Reads keys back over HTTP with one request for each. A pass that fails or is interrupted resumes at the next call. Thread-safe. */
@@ -32,10 +38,18 @@ public final class HttpReadBack {
     /** Keys whose record had another value. Like absent ones, they are asked for again: the value may still arrive. */
     private final Set<String> corrupted = ConcurrentHashMap.newKeySet();
 
+    /** The same for records that lack their final state, each with what it lacks. */
+    private final Map<String, String> unfinished = new ConcurrentSkipListMap<>();
+
+    private final FailingRecords failing;
+    private final ClientNotices notices;
+
     /** For each prefix, the answer for a key that was never written. */
     private final Map<String, KeySighting> echoesByPrefix = new ConcurrentHashMap<>();
 
-    public HttpReadBack(HttpRecords records, int mentions) {
+    public HttpReadBack(HttpRecords records, int mentions, Clock clock, ClientNotices notices) {
+        this.notices = notices;
+        failing = new FailingRecords(clock);
         this.records = records;
         this.mentions = mentions;
         matcher = records.matcher();
@@ -43,7 +57,8 @@ public final class HttpReadBack {
 
     public void forget(String prefix) {
         records.forget(prefix);
-        for (var keys : List.of(found.keySet(), absent, corrupted, echoesByPrefix.keySet())) {
+        failing.forget(prefix);
+        for (var keys : List.of(found.keySet(), absent, corrupted, unfinished.keySet(), echoesByPrefix.keySet())) {
             keys.removeIf(key -> key.startsWith(prefix));
         }
     }
@@ -66,23 +81,73 @@ public final class HttpReadBack {
                 .filter(key -> wanted.test(key) && !found.containsKey(key) && !absent.contains(key))
                 .toList();
         ParallelReads.each(open, concurrency, key -> {
-            var fetched = records.fetch(source, key);
-            var seen = matcher.sighting(fetched.text(), key);
-            if (seen.mentions() > echoes && !fetched.damaged()) {
-                found.put(key, seen);
-                return;
+            try {
+                note(key, records.fetch(source, key), neverWritten);
+            } catch (HttpRecords.FailedReadException error) {
+                failing.failed(key, error);
+                absent.add(key);
             }
-            if (fetched.damaged() || seen.corrupted(neverWritten)) {
-                corrupted.add(key);
-            } else {
-                records.requireWholeList(key, fetched);
-            }
-            absent.add(key);
         });
+        // If the pass fails now, it resumes with these keys.
+        absent.removeAll(failing.among(keys));
+        var unreadable = unreadable(source, prefix, keys.stream().filter(wanted).toList());
         keys.forEach(absent::remove);
         var copies = copies(keys.stream().filter(found::containsKey).toList(), echoes);
         keys.stream().filter(corrupted::contains).forEach(key -> copies.putIfAbsent(key, Ledger.CORRUPTED));
+        keys.stream().filter(unfinished::containsKey).forEach(key -> copies.putIfAbsent(key, Ledger.UNFINISHED));
+        unreadable.forEach(key -> copies.putIfAbsent(key, Ledger.UNREADABLE));
+        if (!unfinished.isEmpty()) {
+            notices.notice(
+                    Notice.RECORDS_UNFINISHED,
+                    Words.first(3, unfinished.values().stream().distinct().toList()));
+        }
         return copies;
+    }
+
+    private void note(String key, FetchedRecord fetched, KeySighting neverWritten) throws IOException {
+        failing.answered(key);
+        unfinished.remove(key);
+        var seen = matcher.sighting(fetched.text(), key);
+        if (seen.mentions() > neverWritten.mentions() && !fetched.damaged()) {
+            found.put(key, seen);
+            return;
+        }
+        var shortfall = fetched.change().flatMap(RecordChanges.FieldChange::shortfall);
+        if (shortfall.isPresent()) {
+            unfinished.put(key, shortfall.get());
+        } else if (fetched.damaged() || seen.corrupted(neverWritten)) {
+            corrupted.add(key);
+        } else {
+            records.requireWholeList(key, fetched);
+        }
+        absent.add(key);
+    }
+
+    /**
+     * The keys that have kept failing, while a record that was found could be read again after each pass.
+     *
+     * @throws IOException if keys fail, and that does not say anything about them yet
+     */
+    private List<String> unreadable(RecordSource source, String prefix, List<String> keys) throws IOException {
+        var unreadable = failing.among(keys);
+        if (unreadable.isEmpty()) {
+            return unreadable;
+        }
+        var error = failing.error(unreadable.get(0));
+        try {
+            var served = found.keySet().stream().max(Comparator.naturalOrder()).orElseThrow(() -> error);
+            if (!names(source, served)) {
+                throw error;
+            }
+        } catch (IOException outage) {
+            failing.forget(prefix);
+            throw outage;
+        }
+        if (!unreadable.stream().allMatch(failing::lasts)) {
+            throw error;
+        }
+        notices.notice(Notice.RECORDS_UNREADABLE, error.getMessage());
+        return unreadable;
     }
 
     /** As {@link KeyLookup#find}, for keys of equal length. */

@@ -61,9 +61,26 @@ public final class HttpRecords {
      * The definite answer for a key.
      *
      * @param text empty for 404 and 410
-     * @param damaged whether a field of the record has changed
+     * @param change how the record differs from what it should be
      */
-    record FetchedRecord(Optional<String> text, HttpAnswer answer, boolean damaged) {}
+    record FetchedRecord(Optional<String> text, HttpAnswer answer, Optional<RecordChanges.FieldChange> change) {
+        FetchedRecord(Optional<String> text, HttpAnswer answer) {
+            this(text, answer, Optional.empty());
+        }
+
+        boolean damaged() {
+            return change.isPresent();
+        }
+    }
+
+    /** The read of a record got an error, or no answer. */
+    static final class FailedReadException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        FailedReadException(String message) {
+            super(message);
+        }
+    }
 
     public HttpRecords(HttpPlan plan, UsualAnswers usual, Duration timeout, Timekeeper time) {
         this.time = time;
@@ -252,7 +269,7 @@ public final class HttpRecords {
         }
         var text = fetched.text().get();
         var known = answers.get();
-        var lost = new FetchedRecord(Optional.empty(), HttpAnswer.NONE, false);
+        var lost = new FetchedRecord(Optional.empty(), HttpAnswer.NONE);
         if (idReused(key, fetched.answer())) {
             return lost;
         }
@@ -264,9 +281,10 @@ public final class HttpRecords {
             }
             var change = change(asked, key, json).filter(any -> compared);
             change.ifPresent(found -> report(found, asked));
+            changes.ambiguity().ifPresent(states -> usual.notice(LedgerEvent.Notice.FINAL_STATE_UNCERTAIN, states));
             return change.isPresent() && writtenInSteps
                     ? lost
-                    : new FetchedRecord(fetched.text(), fetched.answer(), change.isPresent());
+                    : new FetchedRecord(fetched.text(), fetched.answer(), change);
         }
         if (bySavedValue && matcher.otherRecord(text, key, sent).isPresent()) {
             return fetched;
@@ -315,7 +333,7 @@ public final class HttpRecords {
         if (!values.isEmpty()
                 && values.equals(ids.of(like))
                 && Placeholder.in(read.request().templates()).isEmpty()) {
-            return new FetchedRecord(Optional.of(""), HttpAnswer.NONE, false);
+            return new FetchedRecord(Optional.of(""), HttpAnswer.NONE);
         }
         return definite(source.read(key, values, timeout), key);
     }
@@ -365,15 +383,15 @@ public final class HttpRecords {
     private FetchedRecord definite(HttpConversation asked, String key) throws IOException {
         var answer = asked.lastAnswer();
         if (asked.reply().outcome() == Op.Outcome.OK) {
-            return new FetchedRecord(Optional.of(textOf(answer, key)), answer, false);
+            return new FetchedRecord(Optional.of(textOf(answer, key)), answer);
         }
         if (asked.notFound()) {
-            return new FetchedRecord(Optional.empty(), answer, false);
+            return new FetchedRecord(Optional.empty(), answer);
         }
         var error = asked.redacted(read.request().toString())
                 + (answer.status() == 0 ? ": " : " answered ")
                 + asked.reply().error();
-        throw answer.rateLimited() ? new RateLimitedException(error) : new IOException(error);
+        throw answer.rateLimited() ? new RateLimitedException(error) : new FailedReadException(error);
     }
 
     /** With {@code stored}, that text stands for the record. */
@@ -410,7 +428,7 @@ public final class HttpRecords {
     }
 
     private void report(RecordChanges.FieldChange change, HttpConversation asked) {
-        if (!change.recent() && !usual.hasNoticed(LedgerEvent.Notice.ANSWER_CHANGED)) {
+        if (!change.recent() && change.shortfall().isEmpty() && !usual.hasNoticed(LedgerEvent.Notice.ANSWER_CHANGED)) {
             usual.notice(
                     LedgerEvent.Notice.ANSWER_CHANGED,
                     "The field '" + change.field().path()

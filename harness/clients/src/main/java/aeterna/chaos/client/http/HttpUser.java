@@ -115,17 +115,17 @@ public final class HttpUser {
      */
     public HttpConversation send(
             HttpOnce http, List<HttpStep> steps, String key, Map<String, String> saved, Duration within) {
-        if (plan.login().isEmpty()) {
-            return checkFixedToken(conversation(key, anonymous(), saved).send(http, steps, within));
-        }
-        if (login.dropExpired()) {
+        if (!plan.login().isEmpty() && login.dropExpired()) {
             notices.notice(
                     Notice.SESSION_ENDED,
                     "logged in again, because its session expired during an outage. The fault may have ended it too");
         }
-        var sent = sendInSession(http, steps, key, saved, within);
+        var sent = plan.login().isEmpty()
+                ? checkFixedToken(conversation(key, anonymous(), saved).send(http, steps, within))
+                : sendInSession(http, steps, key, saved, within);
         if (sent.reply().outcome() != Op.Outcome.OK && !sent.notFound()) {
             lastFailure = OptionalLong.of(clock.nanos());
+            notices.notice(sent.lastAnswer().rateLimited() ? Notice.RATE_LIMITED : Notice.FAILED_OTHERWISE, "");
         }
         return sent;
     }
@@ -152,6 +152,12 @@ public final class HttpUser {
                         .orElse(conversation);
             }
             if (steps.equals(plan.write())) {
+                // A measured login may have ended the session, which is no failure of the stack.
+                var stale = outcome == Op.Outcome.FAIL
+                        && STALE_FORM.contains(conversation.lastAnswer().status());
+                if (stale && !repeated && login.superseded(session)) {
+                    continue;
+                }
                 renewIfStale(session, conversation);
             }
             if (!conversation.loggedOut()) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,16 +45,24 @@ final class RecordChanges {
     private final Map<RecordField, Integer> settled = new HashMap<>();
 
     private final Map<RecordField, FieldAgeing> ageing = new HashMap<>();
+    /** For the added fields that have a final value. That of a state comes first, because it says most. */
+    private final Map<RecordField, FieldStates> states = new TreeMap<>(
+            Comparator.comparing((RecordField field) -> !field.isState()).thenComparing(RecordField::index));
+
+    private Optional<String> ambiguity = Optional.empty();
     private boolean judging;
 
-    private record AgedReading(long age, FieldSums sums) {}
+    private record AgedReading(int record, long age, FieldSums sums) {}
 
     private static final class TrackedRecord {
+        final int number;
         final long acknowledged;
         Optional<FieldSums> first = Optional.empty();
+        long firstAge;
         long lastIntact;
 
-        TrackedRecord(long acknowledged) {
+        TrackedRecord(int number, long acknowledged) {
+            this.number = number;
             this.acknowledged = acknowledged;
         }
     }
@@ -62,8 +72,9 @@ final class RecordChanges {
      *
      * @param recent whether the record was written in the last seconds
      * @param moving whether the field of a new record needs time to reach its value
+     * @param shortfall present if the record has not reached its final state, with the field and both values
      */
-    record FieldChange(RecordField field, boolean recent, boolean moving) {}
+    record FieldChange(RecordField field, boolean recent, boolean moving, Optional<String> shortfall) {}
 
     RecordChanges(RecordFields fields, Clock clock) {
         this.fields = fields;
@@ -71,7 +82,7 @@ final class RecordChanges {
     }
 
     synchronized void acknowledged(String key) {
-        records.put(key, new TrackedRecord(clock.nanos()));
+        records.put(key, new TrackedRecord(records.size(), clock.nanos()));
     }
 
     synchronized boolean needsFirstReading(String key) {
@@ -80,20 +91,40 @@ final class RecordChanges {
                 && !fields.all().stream().allMatch(RecordField::written);
     }
 
-    /** Notes a reading, and returns its change; that of a written field if there is one. */
+    /** Notes a reading, and returns its change: that of a written field, else a missing final state, else any other. */
     synchronized Optional<FieldChange> read(String key, FieldSums now) {
         var own = Optional.ofNullable(records.get(key));
         if (!judging) {
             own.ifPresent(tracked -> learn(tracked, now));
             return Optional.empty();
         }
-        var unlikeItself = own.map(tracked -> compare(tracked, now)).orElse(List.of());
+        var unfinished = own.map(tracked -> shortfalls(tracked, now)).orElse(Map.of());
+        var unlikeItself =
+                own.map(tracked -> compare(tracked, now, unfinished.isEmpty())).orElse(List.of());
         var recent = own.filter(tracked -> age(tracked) < LAG).isPresent();
-        return Stream.concat(
+        return Stream.of(
                         fields.all().stream().filter(field -> field.written() && unsettled(field, now)),
+                        unfinished.keySet().stream(),
                         unlikeItself.stream())
+                .flatMap(changed -> changed)
                 .findFirst()
-                .map(field -> new FieldChange(field, recent, moving.containsKey(field)));
+                .map(field -> new FieldChange(
+                        field, recent, moving.containsKey(field), Optional.ofNullable(unfinished.get(field))));
+    }
+
+    private Map<RecordField, String> shortfalls(TrackedRecord own, FieldSums now) {
+        var found = new LinkedHashMap<RecordField, String>();
+        states.forEach((field, known) -> {
+            known.read(own.number, now.of(field), false);
+            known.shortfall(now.of(field)).ifPresent(text -> found.put(field, text));
+            ambiguity = known.ambiguity(now.of(field)).or(() -> ambiguity);
+        });
+        return found;
+    }
+
+    /** The latest reason why a field's final state is not certain. */
+    synchronized Optional<String> ambiguity() {
+        return ambiguity;
     }
 
     private void learn(TrackedRecord own, FieldSums now) {
@@ -106,7 +137,7 @@ final class RecordChanges {
                 moving.computeIfAbsent(field, any -> new HashSet<>()).add(first.of(field));
             }
         }
-        baseline.add(new AgedReading(age(own), now));
+        baseline.add(new AgedReading(own.number, age(own), now));
         if (baseline.size() > MOST_READINGS) {
             baseline.remove();
         }
@@ -115,7 +146,8 @@ final class RecordChanges {
     /** Returns the fields that cannot be compared, because they keep changing. */
     synchronized List<String> endBaseline() {
         judging = true;
-        var readings = matureReadings();
+        var mature = matureReadings();
+        var readings = mature.stream().map(AgedReading::sums).toList();
         for (var field : fields.all()) {
             if (readings.size() >= LEAST_READINGS
                     && readings.stream()
@@ -123,50 +155,84 @@ final class RecordChanges {
                                     && one.of(field) == readings.get(0).of(field))) {
                 settled.put(field, readings.get(0).of(field));
             }
+            finalValue(field, readings)
+                    .ifPresent(goal ->
+                            follow(field, goal, mature.get(mature.size() - 1).age()));
         }
         return moving.keySet().stream()
-                .filter(field -> !settled.containsKey(field))
+                .filter(field -> !settled.containsKey(field) && !states.containsKey(field))
                 .map(RecordField::path)
                 .toList();
     }
 
+    /** A state needs only a clear majority, because some jobs may be slow or cancelled. It may also be reached before any reading. */
+    private Optional<Integer> finalValue(RecordField field, List<FieldSums> mature) {
+        if (field.written() || mature.size() < LEAST_READINGS) {
+            return Optional.empty();
+        }
+        if (!field.isState()) {
+            return Optional.ofNullable(settled.get(field)).filter(any -> moving.containsKey(field));
+        }
+        return mature.stream()
+                .filter(reading -> reading.has(field))
+                .collect(Collectors.groupingBy(reading -> reading.of(field), Collectors.counting()))
+                .entrySet()
+                .stream()
+                .filter(count -> 3 * count.getValue() >= 2L * mature.size())
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private void follow(RecordField field, int goal, long matureAge) {
+        var mature = (int)
+                records.values().stream().filter(own -> age(own) >= matureAge).count();
+        var known = new FieldStates(
+                field, sum -> fields.word(field, sum), goal, mature, moving.getOrDefault(field, Set.of()));
+        baseline.forEach(reading -> known.read(reading.record(), reading.sums().of(field), true));
+        states.put(field, known);
+    }
+
     /** Those of the older half of the ages, which lag and background jobs no longer affect. */
-    private List<FieldSums> matureReadings() {
+    private List<AgedReading> matureReadings() {
         var byAge = baseline.stream()
                 .sorted(Comparator.comparingLong(AgedReading::age).reversed())
                 .toList();
         var mature = byAge.stream()
                 .filter(one -> one.age() >= byAge.get(0).age() / 2)
                 .count();
-        return byAge.stream()
-                .limit(Math.max(LEAST_READINGS, mature))
-                .map(AgedReading::sums)
-                .toList();
+        return byAge.stream().limit(Math.max(LEAST_READINGS, mature)).toList();
     }
 
-    private List<RecordField> compare(TrackedRecord own, FieldSums now) {
+    private List<RecordField> compare(TrackedRecord own, FieldSums now, boolean finished) {
         if (own.first.map(first -> caughtUp(first, now)).orElse(age(own) < LAG)) {
             own.first = Optional.of(now);
+            own.firstAge = age(own);
         }
         var changed = new ArrayList<RecordField>();
         for (var field : fields.all()) {
-            if (moving.containsKey(field)) {
-                // It may move on, but not fall back.
-                if (unsettled(field, now) && moving.get(field).contains(now.of(field))) {
-                    changed.add(field);
-                }
-            } else if (differs(own, field, now)) {
+            if (moving.containsKey(field) || wasUnderWay(own, field)) {
+                continue;
+            }
+            if (differs(own, field, now)) {
                 ageing(field).changed(clock.nanos(), age(own), own.lastIntact);
                 changed.add(field);
-            } else {
+            } else if (own.firstAge < LAG) {
+                // A later first reading may already have had the change.
                 ageing(field).unchanged(age(own));
             }
         }
-        if (changed.isEmpty()) {
+        if (finished && changed.isEmpty()) {
             own.lastIntact = clock.nanos();
         }
         changed.removeIf(field -> ageing(field).explainsChanges());
         return changed;
+    }
+
+    /** A job that is usually done at once can wait in a backlog. Its first reading is then no measure. */
+    private boolean wasUnderWay(TrackedRecord own, RecordField field) {
+        var known = states.get(field);
+        return known != null
+                && own.first.map(first -> known.passes(first.of(field))).orElse(!known.reached(own.number));
     }
 
     /** The fault may have prevented the first reading. The record must then have the words that all others had, such as its status. */

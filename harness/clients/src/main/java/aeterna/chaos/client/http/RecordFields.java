@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,14 @@ final class RecordFields {
     /** A key such as an id or a date, which would give each record fields of its own. */
     private static final Pattern DATA_KEY = Pattern.compile("\\d.*|.*\\d{3}.*|.{65,}");
 
+    private static final Pattern STATE =
+            Pattern.compile("(?i:(.*[._-])?(status|state|phase))|.*[a-z](Status|State|Phase)");
+
+    /** Messages can quote a field's first few short values. */
+    private static final int MOST_WORDS = 16;
+
+    private static final int LONGEST_WORD = 24;
+
     /** Shorter text occurs in a page by chance. */
     private static final int SHORTEST_TEXT = 3;
 
@@ -38,9 +47,15 @@ final class RecordFields {
     private final List<Placeholder> keyForms;
     private final Map<String, Set<String>> written = new LinkedHashMap<>();
     private final Map<String, RecordField> fields = new LinkedHashMap<>();
+    private final Map<RecordField, Map<Integer, String>> words = new HashMap<>();
 
     /** @param written whether the write sends a field of that name */
-    record RecordField(int index, String path, boolean written) {}
+    record RecordField(int index, String path, boolean written) {
+        /** Whether its name says that it has the record's state. */
+        boolean isState() {
+            return STATE.matcher(path).matches();
+        }
+    }
 
     RecordFields(HttpPlan plan) {
         ignored = plan.read().orElseThrow().ignored();
@@ -84,8 +99,10 @@ final class RecordFields {
             var forms = keyForms.stream().map(form -> form.of(key)).toList();
             leaves("", "", "", unwrapped(json, proof), (path, name, value, element) -> {
                 var text = canonical(withoutKey(value, forms));
+                var field = field(withoutKey(path, forms), name);
+                remember(field, text);
                 sums.add(
-                        field(withoutKey(path, forms), name),
+                        field,
                         text.isEmpty() ? 0 : checksum(text) * (2 * checksum(canonical(withoutKey(element, forms))) + 1),
                         DIGIT.matcher(text).find());
             });
@@ -93,6 +110,18 @@ final class RecordFields {
             addPage(sums, key, answer.body().toLowerCase(Locale.ROOT));
         }
         return sums;
+    }
+
+    private synchronized void remember(RecordField field, String text) {
+        var known = words.computeIfAbsent(field, any -> new HashMap<>());
+        if (known.size() < MOST_WORDS && text.length() <= LONGEST_WORD) {
+            known.put(checksum(text), text);
+        }
+    }
+
+    /** The value that has this checksum, if it is known. */
+    synchronized Optional<String> word(RecordField field, int checksum) {
+        return Optional.ofNullable(words.getOrDefault(field, Map.of()).get(checksum));
     }
 
     /** A page has no fields, but shows the text that was written. */

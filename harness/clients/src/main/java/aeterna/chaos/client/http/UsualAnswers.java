@@ -15,6 +15,9 @@ public final class UsualAnswers implements ClientNotices {
     /** Fewer answers do not show what is constant. */
     private static final int LEAST_ANSWERS = 5;
 
+    /** Concurrent polls of a growing list can be answered out of order, so one decrease says nothing. */
+    private static final int MOST_DECREASES = 1;
+
     /** What is compared. */
     public enum AnswerKind {
         POLL,
@@ -34,8 +37,30 @@ public final class UsualAnswers implements ClientNotices {
     /** Present from the end of the baseline. */
     private Optional<ClientNotices> listener = Optional.empty();
 
+    private int entries;
+    private int decreases;
+    private boolean rateLimited;
+    private String unfinished = "";
+
+    /** As below, for the answer to a poll or a write. */
+    public Optional<String> mismatch(AnswerKind kind, HttpStep request, HttpConversation answered) {
+        var json = answered.lastAnswer().json();
+        var traits = AnswerTraits.of(request, answered.lastAnswer(), json);
+        if (kind == AnswerKind.POLL && request.expect().isEmpty() && keepsEntries(AnswerTraits.entries(json))) {
+            traits.add("a list with entries");
+        }
+        return mismatch(kind, traits, answered);
+    }
+
+    /** A list that shrinks during the baseline, such as one of pending work, may become empty by itself. */
+    private synchronized boolean keepsEntries(int now) {
+        decreases += inBaseline() && now < entries ? 1 : 0;
+        entries = now;
+        return now > 0 && decreases <= MOST_DECREASES;
+    }
+
     /** Learns from an answer during the baseline. Afterwards, it returns an error if the answer lacks something. */
-    public synchronized Optional<String> mismatch(AnswerKind kind, Set<String> traits, HttpConversation answered) {
+    synchronized Optional<String> mismatch(AnswerKind kind, Set<String> traits, HttpConversation answered) {
         var common = learned.get(kind);
         if (listener.isEmpty()) {
             var earlier = common == null ? new CommonTraits(new LinkedHashSet<>(traits), 0, answered.quoted()) : common;
@@ -79,15 +104,34 @@ public final class UsualAnswers implements ClientNotices {
         listener = Optional.empty();
         learned.clear();
         noticed.clear();
+        entries = 0;
+        decreases = 0;
+        rateLimited = false;
+        unfinished = "";
     }
 
-    /** Passes on every credential, and the first notice of each other kind after the baseline. */
+    /** Passes on every credential, and what is new after the baseline. */
     @Override
     public synchronized void notice(Notice kind, String text) {
         if (kind == Notice.CREDENTIAL) {
             listener.ifPresentOrElse(present -> present.notice(kind, text), () -> credentials.add(text));
-        } else if (listener.isPresent() && noticed.add(kind)) {
+        } else if (listener.isPresent() && isNew(kind, text)) {
             listener.get().notice(kind, text);
         }
+    }
+
+    /** Most kinds are new only once. */
+    private boolean isNew(Notice kind, String text) {
+        if (kind.isAboutRateLimit()) {
+            var before = rateLimited;
+            rateLimited = kind == Notice.RATE_LIMITED;
+            return rateLimited != before;
+        }
+        if (kind == Notice.RECORDS_UNFINISHED) {
+            var before = unfinished;
+            unfinished = text;
+            return !text.equals(before);
+        }
+        return noticed.add(kind);
     }
 }

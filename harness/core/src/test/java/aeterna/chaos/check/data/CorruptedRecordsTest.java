@@ -27,4 +27,12 @@ class CorruptedRecordsTest {
         assertThat(storing(0).judge(promise).verdict()).isEqualTo(Verdict.HELD);
         assertThat(storing(Ledger.CORRUPTED).judge(promise).verdict()).isEqualTo(Verdict.BROKEN);
     }
+
+    @Test
+    void aLossWindowExcusesNeitherUnfinishedNorUnreadableRecords() {
+        var promise = Promises.lossWindowWithin(Duration.ofSeconds(1));
+        assertThat(storing(Ledger.UNFINISHED).judge(promise).because()).endsWith("did not reach their final state");
+        assertThat(storing(Ledger.UNREADABLE).judge(promise).because())
+                .endsWith("are unreadable, while others are served");
+    }
 }

@@ -526,4 +526,41 @@ class HttpApplicationTest {
         assertThatThrownBy(() -> PodClients.requireSupported(unasked))
                 .hasMessageContainingAll("stack.yaml:4", "would write");
     }
+
+    /** The second record returns errors, and so do all others if they are down too. */
+    private void failRecords(boolean all) {
+        application = request ->
+                all || request.getUrl().encodedPath().equals("/items/2") ? answer(500, "no volume") : items(request);
+    }
+
+    private void assertReadBackFailsFor(int seconds) throws InterruptedException {
+        for (var second = 0; second < seconds; second += 5) {
+            assertThatThrownBy(() -> endpoint.storedKeys(keys.prefix())).hasMessageContaining("no volume");
+            time.pause(Duration.ofSeconds(5));
+        }
+    }
+
+    @Test
+    void aRecordThatKeepsFailingAloneIsUnreadableUntilItReturns() throws Exception {
+        baseline(LOGIN + BY_ID);
+        failRecords(false);
+        assertReadBackFailsFor(15);
+
+        assertThat(endpoint.storedKeys(keys.prefix()))
+                .containsEntry(keys.key(1), Ledger.UNREADABLE)
+                .containsEntry(keys.key(2), 1);
+        application = this::items;
+        assertThat(endpoint.storedKeys(keys.prefix())).containsEntry(keys.key(1), 1);
+    }
+
+    @Test
+    void anOutageDuringTheReadBackMakesNoRecordUnreadable() throws Exception {
+        baseline(LOGIN + BY_ID);
+        failRecords(false);
+        assertReadBackFailsFor(5);
+        failRecords(true);
+        assertReadBackFailsFor(30);
+        failRecords(false);
+        assertReadBackFailsFor(15);
+    }
 }

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.client.protocol.TestClients;
 import aeterna.chaos.time.SimulatedTime;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import okhttp3.Headers;
@@ -80,5 +83,50 @@ class RecordChangesTest {
         baseline(members + ", 'last': 1");
         assertThat(read("key0", members + ", 'last': 2")).isPresent();
         assertThat(fields.all()).hasSize(RecordFields.MOST_FIELDS + 1);
+    }
+
+    /** Jobs that are done at once. Every one that the test selects ends in the other state. */
+    private List<String> unfinished(String other, IntPredicate selected) {
+        IntStream.range(0, 60).forEach(number -> write("key" + number, "'status': 'done'"));
+        changes.endBaseline();
+        IntFunction<String> members = number -> "'status': '" + (selected.test(number) ? other : "done") + "'";
+        IntStream.range(60, 600).forEach(number -> write("key" + number, members.apply(number)));
+        return IntStream.range(60, 600)
+                .mapToObj(number -> read("key" + number, members.apply(number)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    @Test
+    void aRareOutcomeThatTheWarmUpMissedIsAcceptedAndNamed() {
+        assertThat(unfinished("cancelled", number -> number % 50 == 0)).isEmpty();
+        assertThat(changes.ambiguity()).contains("accepts both 'done' and 'cancelled' as the final 'status'");
+    }
+
+    @Test
+    void aRareFailureIsNoOutcome() {
+        assertThat(unfinished("failed", number -> number % 50 == 0)).hasSize(10);
+    }
+
+    @Test
+    void jobsThatOnlyTheFaultCancelledAreUnfinished() {
+        assertThat(unfinished("cancelled", number -> number == 61)).hasSize(1);
+    }
+
+    @Test
+    void rareCancellationsDoNotHideThoseOfTheFault() {
+        assertThat(unfinished("cancelled", number -> number < 70 || number == 500))
+                .hasSize(11);
+    }
+
+    @Test
+    void aLaterJobMayHaveAnotherWorkerAndMoreAttempts() {
+        IntStream.range(0, 5).forEach(number -> write("key" + number, "'worker': null, 'attempts': 0"));
+        time.pass(ofSeconds(5));
+        IntStream.range(0, 5).forEach(number -> read("key" + number, "'worker': 'east', 'attempts': 1"));
+        changes.endBaseline();
+
+        assertThat(write("later", "'worker': null, 'attempts': 0")).isPresent();
+        assertThat(read("later", "'worker': 'west', 'attempts': 2")).isEmpty();
     }
 }

@@ -38,7 +38,7 @@ public enum LedgerPromise implements SafetyPromise {
                     .with(NoAcknowledgedWriteLost.keys(wrong, history))
                     .withReason(reason);
         }
-        return NoAcknowledgedWriteLost.unproven(this, ledger)
+        return NoAcknowledgedWriteLost.unproven(this, ledger, history)
                 .orElseGet(() -> Finding.of(this, Verdict.HELD, "the read-back found none"));
     }
 

@@ -42,9 +42,9 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
     }
 
     private Finding ownWrites(History history, Predicate<String> clients) {
-        var corruption = corruption(this, history, clients);
-        if (corruption.isPresent()) {
-            return corruption.get();
+        var damage = DamagedRecords.of(this, history, clients);
+        if (damage.isPresent()) {
+            return damage.get();
         }
         var ledger = Ledger.of(history, clients);
         var acknowledged = ledger.acknowledged().size();
@@ -63,31 +63,13 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                 .orElseGet(() -> Finding.of(this, Verdict.HELD, Expiry.readBack(acknowledged, history, clients)));
     }
 
-    /** A BROKEN finding if a record has a wrong value. Neither a loss window nor a missing acknowledgement excuses that. */
-    public static Optional<Finding> corruption(Promise promise, History history, Predicate<String> clients) {
-        var corrupted = Ledger.corrupted(history, clients);
-        if (corrupted.isEmpty()) {
-            return Optional.empty();
-        }
-        var missing = Ledger.of(history, clients).lost().stream()
-                .filter(key -> !corrupted.contains(key))
-                .count();
-        var records = corrupted.size() == 1 ? "1 record is" : corrupted.size() + " records are";
-        return Optional.of(Finding.of(promise, Verdict.BROKEN, records + " stored with a wrong value")
-                .asStandalone()
-                .with(keys(corrupted, history))
-                .with(
-                        missing == 0
-                                ? List.of()
-                                : List.of(Remark.essential(missing + " other acknowledged writes are lost")))
-                .withReason(Reason.DATA_LOST));
-    }
-
     /** A VOID finding if the ledger cannot show that a promise about writes was kept. */
-    public static Optional<Finding> unproven(Promise promise, Ledger ledger) {
+    public static Optional<Finding> unproven(Promise promise, Ledger ledger, History history) {
         if (!ledger.complete()) {
+            var clients =
+                    ledger.unread().stream().map(history.endpoints()).distinct().toList();
             return Optional.of(Finding.of(
-                            promise, Verdict.VOID, "the writes of " + list(ledger.unread()) + " could not be read back")
+                            promise, Verdict.VOID, "the writes of client " + list(clients) + " could not be read back")
                     .withReason(Reason.UNREADABLE));
         }
         return ledger.acknowledged().isEmpty()
@@ -99,7 +81,7 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
     /** A VOID finding if a loss would not show: in the ledger, at a queue's consumer, after expiry, or on a replica. */
     public static Optional<Finding> lossUntested(
             Promise promise, Ledger ledger, History history, Predicate<String> clients) {
-        return unproven(promise, ledger)
+        return unproven(promise, ledger, history)
                 .or(() -> ConsumerHistory.of(history, clients).stream()
                         .flatMap(consumer -> consumer.unproven(promise).stream())
                         .findFirst())

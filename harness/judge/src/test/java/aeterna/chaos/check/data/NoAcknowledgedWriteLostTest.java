@@ -83,7 +83,7 @@ class NoAcknowledgedWriteLostTest {
         histories.ok(0, 1).readBack("primary", true, Map.of("w-0", 1));
         histories.client(Histories.writer("v", Duration.ofMillis(100))).ok(0, 1);
         assertThat(judge().verdict()).isEqualTo(Verdict.VOID);
-        assertThat(Reasons.full(judge())).isEqualTo("the writes of v could not be read back");
+        assertThat(Reasons.full(judge())).isEqualTo("the writes of client v could not be read back");
     }
 
     @Test
@@ -96,5 +96,19 @@ class NoAcknowledgedWriteLostTest {
     void anUnknownWriteIsNeitherLostNorKept() {
         histories.ok(0, 1).ops(1, 2, Outcome.UNKNOWN, SECOND).readBack("primary", true, Map.of("w-0", 1));
         assertThat(judge().verdict()).isEqualTo(Verdict.HELD);
+    }
+
+    @Test
+    void aRecordIsUnreadableOnlyInAHealthyStack() {
+        histories
+                .ok(0, 2)
+                .fail(2, 3)
+                .readBack("primary", true, Map.of("w-0", 1, "w-1", Ledger.UNREADABLE, "w-2", Ledger.UNREADABLE));
+
+        histories.looked(1000, false);
+        assertThat(judge().verdict()).isEqualTo(Verdict.VOID);
+        histories.looked(2000, true);
+        assertThat(judge().because()).isEqualTo("1 record is unreadable, while others are served");
+        assertThat(Ledger.of(histories.history()).resurrected()).isEmpty();
     }
 }

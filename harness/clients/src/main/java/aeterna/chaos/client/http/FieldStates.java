@@ -1,0 +1,128 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.http.RecordFields.RecordField;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+
+/**
+ * The values through which one field of a new record passes, such as the status of a job. It tells a record that did not finish from one
+ * that went further, or that ended differently by design. Records are numbered in the order of their writes. Not thread-safe.
+ */
+final class FieldStates {
+    private static final Pattern FAILURE = Pattern.compile("(?i)fail|error|dead|lost|abort|crash|kill|timed?[ _-]?out");
+
+    private static final Pattern UNDER_WAY =
+            Pattern.compile("(?i)running|pending|queued|processing|started|waiting|in.?progress");
+
+    /** With this many expected cases, the warm-up has none in 1 % of the runs. */
+    private static final double MISSED_BY_CHANCE = 4.6;
+
+    /** That many among twice as many consecutive records are no chance. */
+    private static final int BURST = 5;
+
+    private final RecordField field;
+    private final IntFunction<Optional<String>> words;
+    private final int goal;
+    private final int mature;
+
+    /** The values that records had before the goal, and after it. */
+    private final Set<Integer> earlier;
+
+    private final Set<Integer> later = new HashSet<>();
+    private final Map<Integer, Set<Integer>> underWay = new HashMap<>();
+    private final BitSet reached = new BitSet();
+    private final Map<Integer, Integer> values = new HashMap<>();
+    private final Map<Integer, BitSet> holders = new HashMap<>();
+    private int newest;
+
+    /**
+     * @param words the text of a value, if it is known
+     * @param goal the value of the mature records before the fault
+     * @param mature how many records were old enough to have it then
+     * @param initial the values that records began with
+     */
+    FieldStates(RecordField field, IntFunction<Optional<String>> words, int goal, int mature, Set<Integer> initial) {
+        this.field = field;
+        this.words = words;
+        this.goal = goal;
+        this.mature = mature;
+        earlier = new HashSet<>(initial);
+        earlier.remove(goal);
+    }
+
+    /** @param inBaseline afterwards, another field may differ by right, as the name of the worker does */
+    void read(int record, int value, boolean inBaseline) {
+        newest = Math.max(newest, record);
+        Optional.ofNullable(values.put(record, value))
+                .ifPresent(old -> holders.get(old).clear(record));
+        holders.computeIfAbsent(value, any -> new BitSet()).set(record);
+        if (value == goal) {
+            reached.set(record);
+            Optional.ofNullable(underWay.remove(record)).ifPresent(earlier::addAll);
+        } else if (reached.get(record)) {
+            later.add(value);
+        } else if (inBaseline || field.isState()) {
+            underWay.computeIfAbsent(record, any -> new HashSet<>()).add(value);
+        }
+    }
+
+    boolean reached(int record) {
+        return reached.get(record);
+    }
+
+    /** Whether records have that value on their way to the goal. */
+    boolean passes(int value) {
+        return earlier.contains(value);
+    }
+
+    /** How a record with that value falls short; empty if it does not. */
+    Optional<String> shortfall(int value) {
+        var finished = value == goal || (!passes(value) && isOutcome(value));
+        return finished
+                ? Optional.empty()
+                : Optional.of("'" + field.path() + "' is " + quoted(value) + " instead of " + quoted(goal));
+    }
+
+    /** Why a record that wrongly stays at that value would not be found; empty if it would, or if the value is the only final one. */
+    Optional<String> ambiguity(int value) {
+        if (field.isState()
+                && !earlier.isEmpty()
+                && words.apply(goal).filter(UNDER_WAY.asMatchPredicate()).isPresent()) {
+            return Optional.of("cannot find unfinished jobs, because '" + field.path() + "' was still " + quoted(goal)
+                    + " after the warm-up. Raise the observation's 'baseline'");
+        }
+        return field.isState() && value != goal && shortfall(value).isEmpty()
+                ? Optional.of("accepts both " + quoted(goal) + " and " + quoted(value) + " as the final '"
+                        + field.path() + "'")
+                : Optional.empty();
+    }
+
+    private boolean isOutcome(int value) {
+        var failure = words.apply(value).filter(FAILURE.asPredicate()).isPresent();
+        var records = holders.get(value);
+        if (later.contains(value)) {
+            return !failure;
+        }
+        return records.nextSetBit(0) < mature || (!failure && (!field.isState() || isScattered(records)));
+    }
+
+    /** Whether the records are rare enough to be missing before the fault, and keep occurring long after it. */
+    private boolean isScattered(BitSet records) {
+        return (double) records.cardinality() * mature <= MISSED_BY_CHANCE * values.size()
+                && records.length() > (mature + newest) / 2
+                && records.stream()
+                        .allMatch(first -> records.get(first, first + 2 * BURST).cardinality() < BURST);
+    }
+
+    private String quoted(int value) {
+        return value == 0
+                ? "empty"
+                : words.apply(value).map(word -> "'" + word + "'").orElse("another value");
+    }
+}
