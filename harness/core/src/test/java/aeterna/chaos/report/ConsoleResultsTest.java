@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Printed;
 import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.history.HistoryFile;
@@ -23,6 +24,7 @@ import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.output.ConsoleResults;
 import aeterna.chaos.report.output.ReportFiles;
+import aeterna.chaos.report.output.ResultText;
 import aeterna.chaos.run.Runner;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -209,6 +211,25 @@ class ConsoleResultsTest {
         var explained = List.of(history("a", finding, RECREATE));
         assertThat(Printed.of(explained)).contains("It relapsed.").doesNotContain("A lease.");
         assertThat(lines(100, true, explained)).contains("  A lease.", "  Reads: 1 s.");
+    }
+
+    @Test
+    void aBrokenResultNamesWhatItCouldNotVerifyAndWhatItSaw() {
+        var unread = Finding.of(
+                Promises.noAcknowledgedWriteLost(), Verdict.VOID, "the writes of client files could not be read back");
+        var seen = new Explanation(
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of("The fault hit the pod db-1."));
+
+        assertThat(ResultText.plain(ExperimentResult.of(history("a", recovery(23_200), unread, seen))))
+                .contains("The run could not verify '" + unread.label()
+                        + "': the writes of client files could not be read back.")
+                .contains("Cause unknown.\n  Seen", "The fault hit the pod db-1.");
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 record MaskedEntries(SecretMask mask) {
     /** The record components, at any depth, that can quote a server, a pod or a program. */
     private static final Set<String> MESSAGES =
-            Set.of("because", "error", "labels", "logLines", "message", "seen", "text", "what", "why");
+            Set.of("because", "error", "labels", "logLines", "message", "observations", "seen", "text", "what", "why");
 
     Entry of(Entry entry) {
         // Nearly all entries are operations with nothing to mask, and they avoid the cost of reflection.

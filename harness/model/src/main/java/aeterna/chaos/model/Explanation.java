@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
  * @param logLines the most telling new log lines of the pods on the failing path, each with its pod and count
  * @param limits the resource limits that those pods ran into
  * @param versions what a change of version adds; empty for other faults
+ * @param observations what the fault hit, whether those pods stayed in their Services, and which requests failed; only without a cause
  */
 public record Explanation(
         List<Milestone> events,
@@ -22,13 +23,15 @@ public record Explanation(
         Optional<Fix> fix,
         List<String> logLines,
         List<String> limits,
-        Optional<VersionEvidence> versions)
+        Optional<VersionEvidence> versions,
+        List<String> observations)
         implements Entry {
     public Explanation {
         events = List.copyOf(events);
         logLines = List.copyOf(logLines);
         limits = limits == null ? List.of() : List.copyOf(limits);
         versions = Objects.requireNonNullElse(versions, Optional.empty());
+        observations = observations == null ? List.of() : List.copyOf(observations);
     }
 
     public Explanation(
@@ -37,7 +40,7 @@ public record Explanation(
             Optional<Fix> fix,
             List<String> logLines,
             List<String> limits) {
-        this(events, cause, fix, logLines, limits, Optional.empty());
+        this(events, cause, fix, logLines, limits, Optional.empty(), List.of());
     }
 
     public Explanation(List<Milestone> events, Optional<Cause> cause, Optional<Fix> fix, List<String> logLines) {
@@ -63,7 +66,8 @@ public record Explanation(
                                 .map(change -> new ChangeLine(
                                         change.text(), change.place().map(convert)))
                                 .toList(),
-                        given.failedPods())));
+                        given.failedPods())),
+                observations);
     }
 
     public Explanation withEdits(List<SourceEdit> edits) {
@@ -73,7 +77,8 @@ public record Explanation(
                 fix.map(given -> new Fix(given.text(), given.patches(), edits)),
                 logLines,
                 limits,
-                versions);
+                versions,
+                observations);
     }
 
     /**

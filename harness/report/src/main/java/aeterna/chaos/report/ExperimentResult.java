@@ -14,6 +14,7 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.Series;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,8 +41,6 @@ public record ExperimentResult(
         Explanation explanation,
         List<String> conditions,
         List<Row> rows) {
-    private static final Explanation UNEXPLAINED =
-            new Explanation(List.of(), Optional.empty(), Optional.empty(), List.of());
 
     /**
      * A labelled part of a result.
@@ -84,7 +83,7 @@ public record ExperimentResult(
         var history = series.representative();
         var setting = history.began().setting();
         var commands = SuggestedCommands.ofRun(setting);
-        var explanation = history.last(Explanation.class).orElse(UNEXPLAINED);
+        var explanation = history.last(Explanation.class).orElseGet(() -> unexplained(history));
         var deciding = deciding(history);
         var verdict = history.judged().verdict();
         var symptoms = deciding.isEmpty() && verdict != Verdict.HELD
@@ -103,6 +102,16 @@ public record ExperimentResult(
                 explanation,
                 VerdictConditions.notes(history),
                 new ResultRows(series, history, explanation, fixTried).all());
+    }
+
+    /** Without the rules for causes, only the fault itself is known. */
+    private static Explanation unexplained(History history) {
+        var fault = history.judged().verdict() == Verdict.BROKEN
+                        && history.injectedAt().isPresent()
+                ? List.of(Words.sentence("the fault was: " + history.began().fault()))
+                : List.<String>of();
+        return new Explanation(
+                List.of(), Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty(), fault);
     }
 
     /** The findings, then each promise that has none because the run ended before it was judged. */
@@ -150,6 +159,7 @@ public record ExperimentResult(
                     .map(cause -> "Cause: " + Words.sentence(cause.text())
                             + cause.place().map(place -> " (" + place + ")").orElse(""))
                     .orElse(ResultRows.CAUSE_UNKNOWN));
+            parts.addAll(explanation.observations());
             explanation.fix().ifPresent(fix -> parts.add("Fix: " + fix.text()));
         }
         if (!conditions.isEmpty()) {
@@ -192,7 +202,28 @@ public record ExperimentResult(
         var excused = history.all(Finding.class)
                 .filter(finding -> finding.excused() && !deciding.contains(finding))
                 .map(finding -> Remark.essential(symptom(finding)));
-        return Stream.of(deciding.stream().flatMap(finding -> finding.remarks().stream()), errors, excused)
+        return Stream.of(
+                        deciding.stream().flatMap(finding -> finding.remarks().stream()),
+                        errors,
+                        excused,
+                        unproven(history, deciding))
                 .flatMap(remarks -> remarks);
+    }
+
+    /** The promises of a BROKEN result that are neither kept nor broken, in one sentence for each reason. */
+    private static Stream<Remark> unproven(History history, List<Finding> deciding) {
+        return history
+                .all(Finding.class)
+                .filter(finding -> history.judged().verdict() == Verdict.BROKEN
+                        && finding.verdict() == Verdict.VOID
+                        && !finding.excused()
+                        && !deciding.contains(finding))
+                .collect(Collectors.groupingBy(
+                        Finding::because,
+                        LinkedHashMap::new,
+                        Collectors.mapping(finding -> "'" + finding.label() + "'", Collectors.joining(" and "))))
+                .entrySet()
+                .stream()
+                .map(alike -> Remark.essential("the run could not verify " + alike.getValue() + ": " + alike.getKey()));
     }
 }

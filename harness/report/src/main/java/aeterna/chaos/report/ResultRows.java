@@ -70,6 +70,9 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                         false,
                         cause.place().orElse("")))
                 .orElse(Row.prose("", CAUSE_UNKNOWN)));
+        if (!explanation.observations().isEmpty()) {
+            rows.add(Row.prose("Seen", String.join("\n", explanation.observations())));
+        }
         explanation.versions().ifPresent(versions -> {
             if (!versions.failedPods().isEmpty()) {
                 rows.add(Row.prose("Pods", String.join("\n", versions.failedPods())));

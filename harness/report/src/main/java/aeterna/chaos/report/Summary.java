@@ -102,6 +102,7 @@ public record Summary(
             Explanation.Fix fix,
             List<String> logLines,
             List<String> limitsReached,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> observations,
             @JsonInclude(JsonInclude.Include.NON_NULL) VersionsSummary versions,
             @JsonInclude(JsonInclude.Include.NON_NULL) FixTrialSummary fixTrial) {}
 
@@ -310,6 +311,7 @@ public record Summary(
                 explanation.fix().orElse(null),
                 explanation.logLines(),
                 explanation.limits(),
+                explanation.observations(),
                 explanation.versions().map(VersionsSummary::of).orElse(null),
                 fix.map(FixTrialSummary::of).orElse(null));
     }

@@ -63,7 +63,6 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
         var routed = routed(pod -> facts.lostItsNode(pod) ? facts.silenced(pod) : Spans.NONE);
         return failure.isMostlyIn(routed)
                         && !failure.wasServedIn(routed.without(failure.span()))
-                        && NodeFailure.beganWithFault(facts, routed.end())
                         && published().isEmpty()
                 ? Optional.of(NodeFailure.undetected(facts, failure, List.of(workload), routed.end()))
                 : Optional.empty();
@@ -157,7 +156,12 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                                     place,
                                     kept + ", because its readiness probe (" + ProbeFixes.words(container, READINESS)
                                             + ") did not take it out."))
-                    .advising(probe.isEmpty() ? ReadinessRules.NO_READINESS : ReadinessRules.ALWAYS_READY);
+                    .advising(
+                            container.has(READINESS, "tcpSocket")
+                                    ? ProbeFixes.BEYOND_TCP + " Give it a short period."
+                                    : (probe.isEmpty() ? ReadinessRules.NO_READINESS : ReadinessRules.ALWAYS_READY)
+                                            .about()
+                                            .fix());
         });
     }
 

@@ -53,7 +53,10 @@ public final class CauseRules implements Explainer {
         if (lost.isPresent()) {
             var data = new LostData(facts);
             return explanation(
-                    facts, data.cause(lost.get()), data.wasHiddenByUpgrade(lost.get()), new Story(facts, facts.end));
+                    facts,
+                    FoundCause.first(new AbandonedJobs(facts)::cause, () -> data.cause(lost.get())),
+                    data.wasHiddenByUpgrade(lost.get()),
+                    new Story(facts, facts.end));
         }
         var stuck = history.first(RunEvent.FaultStuck.class);
         if (stuck.isPresent()) {
@@ -83,7 +86,7 @@ public final class CauseRules implements Explainer {
                 .report(Spans.of(facts.fault, facts.end), "")
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
         var slow = history.isUpgrade() && broken.stream().anyMatch(finding -> finding.reason() == Reason.SLOW);
-        return explanation(facts, ofPods(facts, broken), slow, story);
+        return explanation(facts, ofPods(facts, broken).or(() -> ofLatency(facts, broken)), slow, story);
     }
 
     private static Stream<Finding> named(List<Finding> findings, String... ids) {
@@ -93,14 +96,13 @@ public final class CauseRules implements Explainer {
     private static Explanation outage(Facts facts, Failure failure) {
         var causes = new OutageCauses(facts, failure);
         var story = new Story(facts, failure.servedAgain());
-        if (facts.isChange()
-                || (failure.from() > facts.fault + Facts.BLUR && !facts.held.contains(failure.from() - Facts.BLUR))) {
-            story.add(failure.from(), "requests began to fail");
+        if (facts.isChange() || failure.began() > facts.fault + Spans.SECOND) {
+            story.addEdge(failure.began(), "requests began to fail");
         }
         new Stores(facts)
                 .report(failure.span(), failure.client().name())
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
-        story.add(
+        story.addEdge(
                 failure.servedAgain(),
                 failure.lastsToTheEnd(facts) ? "requests were still failing" : "requests succeeded again");
         var lasting =
@@ -138,6 +140,13 @@ public final class CauseRules implements Explainer {
                             && (workload.rolledOut() || facts.hit().contains(workload) || facts.isChanged(workload));
                     return concerned ? new MissingPods(facts, workload, window).cause().stream() : Stream.empty();
                 })
+                .findFirst();
+    }
+
+    private static Optional<FoundCause> ofLatency(Facts facts, List<Finding> broken) {
+        return named(broken, "latency")
+                .filter(finding -> !PromiseIds.covers("latency.after", finding.id()))
+                .flatMap(finding -> finding.limit().flatMap(new InjectedLatency(facts)::cause).stream())
                 .findFirst();
     }
 
@@ -258,6 +267,7 @@ public final class CauseRules implements Explainer {
                 found.flatMap(FoundCause::fix),
                 evidence.logLines(),
                 evidence.limits(),
-                versions.evidence(involved, period));
+                versions.evidence(involved, period),
+                found.isPresent() ? List.of() : new FaultEvidence(facts, period).sentences());
     }
 }

@@ -5,6 +5,8 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PlacedIssue;
 import aeterna.chaos.audit.rules.AuditRules;
 import aeterna.chaos.manifest.VersionPair;
+import aeterna.chaos.model.AbsentReads;
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
@@ -13,15 +15,21 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Undo;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,7 +38,11 @@ final class Facts {
     /** A timeline's events have whole seconds, and a watch reports a change a little late. */
     static final long BLUR = 2 * Spans.SECOND;
 
+    private static final Set<Class<? extends Undo>> SILENCING_NODES =
+            Set.of(Undo.PowerOn.class, Undo.Thaw.class, Undo.Reconnect.class, Undo.ClearTraffic.class);
+
     final History history;
+    final AbsentReads absent;
     final Manifests manifests;
     final String namespace;
     final long fault;
@@ -49,6 +61,9 @@ final class Facts {
     /** The settings in which the manifests before and after a change differ. */
     final List<ChangedSetting> changes;
 
+    /** The injections after the first, in order. */
+    final List<Entry.Injecting> laterFaults;
+
     private final Optional<VersionPair> versions;
     private final Injected injected;
 
@@ -56,11 +71,24 @@ final class Facts {
     Facts(History history, List<Yaml> objects, Optional<VersionPair> versions, Topology topology) {
         this.history = history;
         this.versions = versions;
+        absent = AbsentReads.of(history);
         changes = versions.map(ChangedSettings::of).orElse(List.of());
         manifests = Manifests.of(objects, topology);
         var injection = history.injection().orElseThrow();
         injected = injection.planned();
         fault = injection.at();
+        laterFaults = Stream.concat(
+                        history.all(RunEvent.ActedAgain.class)
+                                .flatMap(again ->
+                                        again
+                                                .planned()
+                                                .map(planned -> new Entry.Injecting(again.at(), planned))
+                                                .stream()),
+                        history.all(StepEvent.StepBegan.class)
+                                .skip(1)
+                                .map(step -> new Entry.Injecting(step.at(), step.planned())))
+                .sorted(Comparator.comparingLong(Entry::at))
+                .toList();
         rollback = isChange() ? history.removalBegan().orElse(Spans.NEVER) : Spans.NEVER;
         end = history.began(Phase.READ_BACK).orElseGet(history::lastTimestamp);
         held = history.began().hold().kind() == Hold.Kind.ONE_SHOT
@@ -178,10 +206,31 @@ final class Facts {
                         .isPresent();
     }
 
-    /** Whether the pod's node stopped or was cut off. */
+    /** The fault's targets, those of later steps included. */
+    Injected injected() {
+        return injected;
+    }
+
+    /** When the fault began that silenced a pod. Of a sequence's first fault, the history says only that it did the rest. */
+    long silencedAt(PodLife pod) {
+        Predicate<Injected> silences = one -> one.undo().stream()
+                .anyMatch(step -> (step instanceof Undo.ThawPods || step instanceof Undo.RestorePods)
+                        ? one.hit().pods().contains(pod.id())
+                        : one.hit().nodes().contains(pod.node()) && SILENCING_NODES.contains(step.getClass()));
+        var first = history.first(StepEvent.StepBegan.class).map(StepEvent.StepBegan::planned);
+        return laterFaults.stream()
+                .filter(later ->
+                        silences.test(later.planned()) && first.filter(silences).isEmpty())
+                .mapToLong(Entry::at)
+                .findFirst()
+                .orElse(fault);
+    }
+
+    /** Whether the pod's node stopped or was cut off. An earlier fault may have removed the pod by then. */
     boolean lostItsNode(PodLife pod) {
         return !pod.isNew()
                 && onHitNode(pod)
+                && pod.deleted() >= silencedAt(pod)
                 && (undoneBy(Undo.PowerOn.class)
                         || undoneBy(Undo.Thaw.class)
                         || undoneBy(Undo.Reconnect.class)
@@ -204,9 +253,10 @@ final class Facts {
             return Spans.NONE;
         }
         if (isFrozen(pod)) {
-            return held.and(Spans.of(fault, pod.restarts().stream().findFirst().orElse(end)));
+            return held.and(Spans.of(
+                    silencedAt(pod), pod.restarts().stream().findFirst().orElse(end)));
         }
-        return lostItsNode(pod) || isDisabled(pod) ? held : Spans.NONE;
+        return lostItsNode(pod) || isDisabled(pod) ? held.since(silencedAt(pod)) : Spans.NONE;
     }
 
     /** While the pod was Ready and could run. */
@@ -281,5 +331,16 @@ final class Facts {
                 .filter(node -> node.name().equals(pod.node()))
                 .flatMap(node -> node.zone().stream())
                 .findFirst();
+    }
+
+    /** The nodes of a blast radius, or else its pods. */
+    String names(BlastRadius hit) {
+        var names = hit.nodes().isEmpty()
+                ? hit.pods().stream()
+                        .map(id -> id.startsWith(namespace + "/") ? id.substring(namespace.length() + 1) : id)
+                        .toList()
+                : List.copyOf(hit.nodes());
+        var kind = hit.nodes().isEmpty() ? "the pod" : "the node";
+        return names.isEmpty() ? "the stack" : kind + (names.size() == 1 ? " " : "s ") + Words.first(5, names);
     }
 }

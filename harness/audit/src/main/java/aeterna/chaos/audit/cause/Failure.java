@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
  *
  * @param all the client's requests since the fault
  * @param bad those that count against the promise, in order; at least one
- * @param open whether the client never recovered
+ * @param outage what the judge measured, if the promise is about outages
  * @param limit the promised time, if there is one
  */
-record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional<Duration> limit) {
+record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outage, Optional<Duration> limit) {
     /** The share of the bad requests that a state must explain to be their cause. */
     static final double MOST = 0.6;
 
@@ -44,21 +44,31 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
                             .filter(op -> outage.map(one -> op.ended() >= one.from() && op.scheduled() <= one.to())
                                     .orElse(true))
                             .toList();
-                    return new Failure(
-                            client, all, bad, outage.map(Outage::open).orElse(false), finding.limit());
+                    return new Failure(client, all, bad, outage, finding.limit());
                 })
                 .filter(failure -> !failure.bad.isEmpty())
                 .max(Comparator.comparingInt(failure -> failure.bad.size()));
     }
 
-    private static List<Op> sinceFault(Facts facts, Client client) {
+    static List<Op> sinceFault(Facts facts, Client client) {
         return facts.history.ops(client).stream()
+                .map(facts.absent::judged)
                 .filter(op -> op.ended() >= facts.fault && op.scheduled() <= facts.end)
                 .toList();
     }
 
-    private static boolean isBad(Client client, Op op) {
+    static boolean isBad(Client client, Op op) {
         return !op.ok() || op.ended() - op.sent() > client.latencyLimit().toNanos();
+    }
+
+    /** Whether the client never recovered. */
+    boolean open() {
+        return outage.filter(Outage::open).isPresent();
+    }
+
+    /** When the recovery time began. That can be with the errors of another client. */
+    long began() {
+        return outage.map(Outage::from).orElseGet(this::from);
     }
 
     long from() {
@@ -69,8 +79,11 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
         return bad.get(bad.size() - 1).scheduled() + client.spacing().toNanos();
     }
 
-    /** When the first request after the bad ones was answered, which may have waited for the recovery. */
+    /** When the recovery time ended, or else when the first request after the bad ones was answered. */
     long servedAgain() {
+        if (outage.isPresent()) {
+            return outage.get().to();
+        }
         var last = bad.get(bad.size() - 1).scheduled();
         return all.stream()
                 .filter(op -> op.ok() && op.scheduled() > last)
@@ -81,7 +94,7 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
 
     /** Whether requests still failed when the observation ended. */
     boolean lastsToTheEnd(Facts facts) {
-        return open || to() > facts.end - Facts.BLUR;
+        return open() || to() > facts.end - Facts.BLUR;
     }
 
     Spans span() {
@@ -140,7 +153,7 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
                     var errors = requests.stream()
                             .filter(op -> !op.ok() && !other.timedOut(op) && meanwhile.contains(op.scheduled()))
                             .toList();
-                    return new Failure(other, requests, errors, false, limit);
+                    return new Failure(other, requests, errors, Optional.empty(), limit);
                 })
                 .max(Comparator.comparingInt(rest -> rest.bad.size()))
                 .filter(rest -> rest.bad.size() >= 3

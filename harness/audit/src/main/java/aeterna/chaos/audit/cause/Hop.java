@@ -47,6 +47,12 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
         return path;
     }
 
+    /** The stack's Services in front of a workload, whether or not a client uses them. */
+    static Stream<Hop> servicesOf(Facts facts, PodSet workload) {
+        return servicesIn(facts, workload.namespace()).stream()
+                .filter(hop -> !hop.service.startsWith(ENTRY) && hop.behind.contains(workload));
+    }
+
     private static List<Hop> servicesIn(Facts facts, String namespace) {
         var all = new ArrayList<Hop>();
         facts.in(namespace, Entry.RouteSeen.class)

@@ -3,6 +3,7 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Reason;
@@ -17,6 +18,7 @@ record LostData(Facts facts) {
                 .toList();
         if (emptied.isEmpty()) {
             return facts.hit().stream()
+                    .filter(any -> !onlyUnfinishedOrUnreadable())
                     .flatMap(workload -> asynchronous(workload).stream())
                     .findFirst();
         }
@@ -38,6 +40,13 @@ record LostData(Facts facts) {
                                 && hop.behind().stream().anyMatch(restarted::contains)))
                 .toList();
         return stores.size() == 1 ? new DataLocation(facts, stores.get(0)).cause() : Optional.empty();
+    }
+
+    /** Such records are stored, so no failover has dropped them. */
+    private boolean onlyUnfinishedOrUnreadable() {
+        var stored = Ledger.marked(Ledger.UNFINISHED, facts.history, client -> true);
+        stored.addAll(Ledger.marked(Ledger.UNREADABLE, facts.history, client -> true));
+        return !stored.isEmpty() && stored.containsAll(Ledger.of(facts.history).lost());
     }
 
     /** A restart loses data for good, but keys that only the release lacked are back after the rollback. */

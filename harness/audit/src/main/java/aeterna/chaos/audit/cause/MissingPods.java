@@ -302,7 +302,9 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                                 ProbeFixes.place(container, "livenessProbe"),
                                                 "A pod of " + workload.title() + " hung, and " + why)
                                         .advising(
-                                                "Add a startupProbe, and a livenessProbe on a path that checks no dependency."));
+                                                passed
+                                                        ? ProbeFixes.BEYOND_TCP
+                                                        : "Add a startupProbe, and a livenessProbe on a path that checks no dependency."));
                     });
                 }));
     }

@@ -2,7 +2,6 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Floor;
-import aeterna.chaos.model.RunEvent;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,11 +9,14 @@ import java.util.Optional;
 final class NodeFailure {
     private NodeFailure() {}
 
-    /** Whether only one injection can have failed the node. The history of a sequence does not say which of them did. */
-    static boolean beganWithFault(Facts facts, long noticed) {
-        return facts.history
-                .all(RunEvent.ActedAgain.class)
-                .noneMatch(again -> again.at() > facts.fault + Facts.BLUR && again.at() < noticed);
+    /** When the first node with an observed pod failed. */
+    static long began(Facts facts) {
+        return facts.workloads.stream()
+                .flatMap(workload -> workload.pods().stream())
+                .filter(facts::lostItsNode)
+                .mapToLong(facts::silencedAt)
+                .min()
+                .orElse(facts.fault);
     }
 
     /** @param noticed when the node's pods left the endpoints, or the fault was removed */
@@ -25,7 +27,7 @@ final class NodeFailure {
                 .map(part -> " (" + part.timer() + ")")
                 .findFirst()
                 .orElse("");
-        var took = (noticed < facts.held.end() ? "took " : "had not, after ") + Spans.seconds(noticed - facts.fault);
+        var took = (noticed < facts.held.end() ? "took " : "had not, after ") + Spans.seconds(noticed - began(facts));
         var pods = about.size() == 1 ? "the pods of " + about.get(0).title() + " on it" : "its pods";
         var found = FoundCause.of(
                 "node-not-detected",

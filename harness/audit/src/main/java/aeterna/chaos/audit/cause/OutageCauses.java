@@ -5,6 +5,7 @@ import aeterna.chaos.audit.stores.replication.RecoveryRules;
 import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.model.Diagnostic;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ final class OutageCauses {
                 () -> each(this::boundToOnePod),
                 this::cutOff,
                 this::application,
+                () -> new InjectedLatency(facts).cause(failure),
                 this::besideOverload);
     }
 
@@ -169,9 +171,8 @@ final class OutageCauses {
                 .start();
         return path.isEmpty()
                         && noticed < facts.end
-                        && NodeFailure.beganWithFault(facts, noticed)
                         && noticed - Facts.BLUR <= failure.to()
-                        && failure.isMostlyIn(Spans.of(facts.fault, noticed))
+                        && failure.isMostlyIn(Spans.of(NodeFailure.began(facts), noticed))
                 ? Optional.of(NodeFailure.undetected(facts, failure, List.of(), noticed))
                 : Optional.empty();
     }
@@ -289,6 +290,23 @@ final class OutageCauses {
                         audit.map(PlacedIssue::place),
                         caller.title() + " kept failing after Service " + hop.service()
                                 + " had Ready endpoints again, and had not connected to them.")
-                .fixedBy(audit.map(Fixes::advice));
+                .fixedBy(audit.map(Fixes::advice)
+                        .orElseGet(() -> new Explanation.Fix(reconnecting(caller, hop), List.of())));
+    }
+
+    /** A pod that has left its Service, such as a demoted primary, keeps its connections. */
+    private String reconnecting(PodSet caller, Hop hop) {
+        return hop.pods()
+                .filter(pod -> facts.ports(pod)
+                        .anyMatch(look -> !hop.routedTo(pod).contains(look.at())
+                                && caller.pods().stream()
+                                        .anyMatch(own -> look.callers().contains(own.uid()))))
+                .findFirst()
+                .map(left -> caller.title() + " is still connected to " + left.name() + ", which has left the Service."
+                        + " Let its pool close a connection after a read-only error, limit the lifetime of connections"
+                        + " (such as maxLifetime), and set a socket timeout.")
+                .orElse("Let " + caller.title()
+                        + " connect again after an error, and resolve the Service's name each time."
+                        + " For a pool, limit the lifetime of connections, and set a socket timeout.");
     }
 }

@@ -7,6 +7,7 @@ import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -21,6 +22,16 @@ record PatchGuard(Facts facts) {
     private static final Pattern PLACEMENT = Pattern.compile(
             ".*/(nodeName|nodeSelector|affinity|tolerations|topologySpreadConstraints|failurePolicy)(/.*)?");
     private static final Pattern DATA_PATH = Pattern.compile("(?i).*(data|/db|store|/var/lib/).*");
+
+    static final String SHARE_SESSIONS = "The users' sessions ended with the pod, so a second pod would not know them."
+            + " First share the sessions, in a database, a cache or signed cookies. Then add a replica.";
+
+    /** Whether a client had to log in again after the fault. */
+    boolean lostSessions() {
+        return facts.history
+                .all(LedgerEvent.ClientNoticed.class)
+                .anyMatch(notice -> notice.kind() == LedgerEvent.Notice.SESSION_ENDED);
+    }
 
     /** The same cause, with advice in place of a harmful fix. */
     FoundCause checked(FoundCause found) {
@@ -43,6 +54,9 @@ record PatchGuard(Facts facts) {
         var surges = path.equals("/spec/strategy/type") && value.asString("").equals("RollingUpdate");
         if ((surges || MORE_PODS.matcher(path).matches()) && mayHoldData(workload)) {
             return Optional.of(SecondReplica.FOR_STORES);
+        }
+        if (MORE_PODS.matcher(path).matches() && lostSessions()) {
+            return Optional.of(SHARE_SESSIONS);
         }
         if (overwrites && STORAGE.matcher(path).matches()) {
             return Optional.of("Check where the application keeps its data before you change its volumes.");

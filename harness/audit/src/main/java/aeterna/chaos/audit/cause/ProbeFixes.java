@@ -10,6 +10,10 @@ import java.util.stream.Collectors;
 final class ProbeFixes {
     private static final List<String> HANDLERS = List.of("httpGet", "tcpSocket", "grpc", "exec");
 
+    static final String BEYOND_TCP =
+            "A TCP probe cannot see a hung process, because the kernel still accepts its connections."
+                    + " Use an httpGet, grpc or exec probe that the process itself must answer, and that checks no dependency.";
+
     private ProbeFixes() {}
 
     /** A check of the probe's own port that only connects. */

@@ -3,6 +3,7 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.audit.kubernetes.lifecycle.LivenessRules;
 import aeterna.chaos.audit.kubernetes.pods.ByteSize;
 import aeterna.chaos.manifest.PodController;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
@@ -183,15 +184,39 @@ record Restarts(Facts facts, PodSet workload) {
                 .map(handler -> ProbeFixes.set(facts, workload, written, probe, handler))));
     }
 
-    /** Whether a probe was refused at a port that is not among the container's, by inspection or else by its manifest. */
+    /**
+     * Whether a probe was refused at a port that is not the container's. A metrics agent or a sidecar may listen long before the
+     * application does, so other open ports alone do not show that.
+     */
     private boolean asksAnotherPort(PodLife pod, Optional<Yaml> container, String failure) {
-        var seen = facts.ports(pod).flatMap(look -> look.listening().stream()).toList();
-        var declared = container.stream()
-                .flatMap(found -> found.listAt("ports").stream())
-                .flatMap(port -> port.numberAt("containerPort").stream());
-        var ports = seen.isEmpty() ? declared.toList() : seen;
         var refused = REFUSED_PORT.matcher(failure);
-        return !ports.isEmpty() && refused.find() && !ports.contains(Integer.valueOf(refused.group(1)));
+        if (!refused.find()) {
+            return false;
+        }
+        var port = Integer.valueOf(refused.group(1));
+        var seen = workload.pods().stream()
+                .filter(other -> other.revision().equals(pod.revision()))
+                .flatMap(facts::ports)
+                .flatMap(look -> look.listening().stream())
+                .toList();
+        var own = declaredPorts(container.stream());
+        if (seen.contains(port)) {
+            return false;
+        }
+        if (!own.contains(port)) {
+            return !seen.isEmpty() || !own.isEmpty();
+        }
+        // Only a new version can have moved to a port that its manifest lacks.
+        return facts.isChange()
+                && !declaredPorts(workload.written().stream().flatMap(pods -> PodTemplates.allContainers(pods.pod())))
+                        .containsAll(seen);
+    }
+
+    private static List<Integer> declaredPorts(Stream<Yaml> containers) {
+        return containers
+                .flatMap(found -> found.listAt("ports").stream())
+                .flatMap(port -> port.numberAt("containerPort").stream())
+                .toList();
     }
 
     private boolean othersWereDown(PodLife pod) {

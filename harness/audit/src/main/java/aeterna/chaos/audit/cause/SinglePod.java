@@ -51,8 +51,11 @@ record SinglePod(Facts facts, PodSet workload) {
             return found.advising(SecondReplica.FOR_STORES);
         }
         if (autoscaler().isPresent()) {
-            return workload.keepsState()
-                    ? found.advising(SecondReplica.FOR_STORES)
+            if (workload.keepsState()) {
+                return found.advising(SecondReplica.FOR_STORES);
+            }
+            return new PatchGuard(facts).lostSessions()
+                    ? found.advising(PatchGuard.SHARE_SESSIONS)
                     : found.advising(SinglePodRules.SCALES_TO_ONE);
         }
         // By default, the scheduler prefers another node for a second pod.

@@ -4,7 +4,6 @@ import aeterna.chaos.audit.cause.Spans.Span;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
-import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +20,7 @@ final class Story {
     private final Facts facts;
     private final long until;
     private final List<Explanation.Milestone> events = new ArrayList<>();
+    private final List<Explanation.Milestone> edges = new ArrayList<>();
 
     /** @param until the end of what is explained */
     Story(Facts facts, long until) {
@@ -32,6 +32,13 @@ final class Story {
         if (at <= until) {
             events.add(new Explanation.Milestone(Duration.ofNanos(Math.max(0, at - facts.fault)), text));
         }
+    }
+
+    /** The start or the end of the outage. It is never left out, because the recovery time lies between them. */
+    void addEdge(long at, String text) {
+        var edge = new Explanation.Milestone(Duration.ofNanos(Math.max(0, at - facts.fault)), text);
+        events.add(edge);
+        edges.add(edge);
     }
 
     /** @param path the Services that the client uses */
@@ -47,17 +54,22 @@ final class Story {
         loss(
                 losses,
                 workload,
-                pod -> facts.lostItsNode(pod) ? nodeLostAt(pod) : Spans.NEVER,
+                pod -> facts.lostItsNode(pod) ? facts.silencedAt(pod) : Spans.NEVER,
                 "lost its node",
                 "lost their node");
-        loss(losses, workload, pod -> facts.isFrozen(pod) ? facts.fault : Spans.NEVER, "hung", "hung");
+        loss(losses, workload, pod -> facts.isFrozen(pod) ? facts.silencedAt(pod) : Spans.NEVER, "hung", "hung");
         loss(
                 losses,
                 workload,
                 pod -> pod.in(PodStep.UNREACHABLE).since(facts.fault).start(),
                 "was marked not Ready",
                 "were marked not Ready");
-        loss(losses, workload, pod -> facts.isDisabled(pod) ? facts.fault : pod.stopped(), "stopped", "stopped");
+        loss(
+                losses,
+                workload,
+                pod -> facts.isDisabled(pod) ? facts.silencedAt(pod) : pod.stopped(),
+                "stopped",
+                "stopped");
         loss(losses, workload, pod -> pod.exits().stream().findFirst().orElse(Spans.NEVER), "restarted", "restarted");
         loss(
                 losses,
@@ -108,17 +120,6 @@ final class Story {
                 .ifPresent(role -> add(role.at(), role.pod() + " became " + role.role()));
     }
 
-    /** In a sequence of faults, that is the last injection before the pod's node was missed. */
-    private long nodeLostAt(PodLife pod) {
-        var missed = pod.in(PodStep.UNREACHABLE).since(facts.fault).start();
-        return facts.history
-                .all(RunEvent.ActedAgain.class)
-                .mapToLong(RunEvent.ActedAgain::at)
-                .filter(at -> at < missed && missed < Spans.NEVER)
-                .max()
-                .orElse(facts.fault);
-    }
-
     /** When a pod first entered a state that it then stayed in for a while. */
     private long lasting(List<PodLife> pods, PodStep... steps) {
         return pods.stream()
@@ -146,12 +147,23 @@ final class Story {
         }
     }
 
-    /** The first steps, and the last. */
+    /** The start and the end of the outage, the first steps and the last. A later fault appears even if nothing else shows its time. */
     List<Explanation.Milestone> events() {
         var sorted = new ArrayList<>(events);
+        for (var later : facts.laterFaults) {
+            var after = Duration.ofNanos(later.at() - facts.fault);
+            if (later.at() <= until
+                    && events.stream().noneMatch(event -> event.after().equals(after))) {
+                sorted.add(new Explanation.Milestone(
+                        after,
+                        "a further fault hit " + facts.names(later.planned().hit())));
+            }
+        }
         sorted.sort(Comparator.comparing(Explanation.Milestone::after));
-        while (sorted.size() > MOST) {
-            sorted.remove(sorted.size() - 3);
+        for (var i = sorted.size() - 3; sorted.size() > MOST; i--) {
+            if (!edges.contains(sorted.get(i))) {
+                sorted.remove(i);
+            }
         }
         return sorted;
     }

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
-import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Undo;
 import java.time.Duration;
 import java.util.TreeSet;
@@ -130,7 +129,7 @@ class MissingPodsTest {
     @Test
     void theSecondFaultOfASequenceHasItsOwnTime() {
         scene.workload("web", 1).hitsNodes("node-1").heldUntil(55, new Undo.PowerOn(new TreeSet<>()));
-        scene.add(new RunEvent.ActedAgain(Scene.at(20))).pod("web-1").is(30, PodStep.UNREACHABLE);
+        scene.thenPowersOff(20, "node-1").pod("web-1").is(30, PodStep.UNREACHABLE);
 
         assertThat(scene.failing(20, 50, Scene.REFUSED).outage().events())
                 .contains(new Explanation.Milestone(Duration.ofSeconds(20), "the only pod of web lost its node"));

@@ -11,7 +11,6 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
-import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Wait;
 import java.time.Duration;
@@ -562,8 +561,19 @@ class OutageCausesTest {
 
     @Test
     void theDelayBeforeALaterInjectionIsNoDetectionTime() {
-        scene.add(new RunEvent.ActedAgain(Scene.at(20)));
+        scene.thenPowersOff(20, "node-1");
         noCause(nodeNoticedAt30(30.5));
+    }
+
+    @Test
+    void aLaterFaultsNodeIsNoticedAfterItsOwnTime() {
+        scene.workload("web", 2)
+                .hitsNodes("node-1")
+                .heldUntil(55, powerOn("node-1"))
+                .thenPowersOff(20, "node-1");
+        scene.pod("web-1").is(30, PodStep.UNREACHABLE);
+
+        cause(scene.failing(20, 30.5, "timeout").outage(), "node-not-detected", "took 10 s");
     }
 
     @Test

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
+import java.time.Duration;
 import java.util.TreeSet;
 
 /** The rivals of the causes that lie in a Service, its endpoints or its callers. */
@@ -238,6 +239,18 @@ final class RoutingRivals {
     }
 
     private static void callers(Rivals rivals) {
+        rivals.add("injected-latency", "a slowdown that outlasts the delay", (scene, rival) -> {
+            return scene.workload("web", 2).delaying(0.6, rival ? 60 : 30).slowerThan(Duration.ofMillis(500));
+        });
+        rivals.add("jobs-abandoned", "workers that finish no job any more", (scene, rival) -> {
+            scene.workload("web", 1)
+                    .workload("db", 1)
+                    .workload("worker", 2)
+                    .calls("web", "db")
+                    .calls("worker", "db");
+            scene.pod("worker-1").killed();
+            return scene.unfinished(-2, rival ? 60 : 0);
+        });
         rivals.add("needs-dependency", "a caller that fails after the fault", (scene, rival) -> {
             scene.workload("web", 1).workload("db", 1).calls("web", "db").hits("web-1", "db-1");
             return scene.heldUntil(20, new Undo.ClearTraffic("tag"))

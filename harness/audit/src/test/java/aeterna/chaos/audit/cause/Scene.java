@@ -14,6 +14,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
@@ -57,6 +58,10 @@ final class Scene {
     private final List<Undo> undo = new ArrayList<>();
     private Op.Kind kind = Op.Kind.READ;
     private boolean unchecked;
+    private Duration limit = Duration.ofSeconds(5);
+    private Optional<Duration> latency = Optional.empty();
+    private Span slow = new Span(0, 0);
+    private long slowNanos;
     private Optional<List<Yaml>> earlier = Optional.empty();
 
     static long at(double seconds) {
@@ -169,6 +174,36 @@ final class Scene {
         return this;
     }
 
+    /** A later fault of a sequence powers that node off. */
+    Scene thenPowersOff(double seconds, String node) {
+        var later = new Injected(
+                BlastRadius.of(List.of(), List.of(node), List.of()), List.of(new Undo.PowerOn(new TreeSet<>())));
+        return add(new RunEvent.ActedAgain(at(seconds), Optional.of(later)));
+    }
+
+    /** The fault adds 100 ms in each direction for 30 s, and requests take that long until then. */
+    Scene delaying(double took, double until) {
+        latency = Optional.of(Duration.ofMillis(100));
+        slow = new Span(at(0), at(until));
+        slowNanos = (long) (took * Spans.SECOND);
+        return hitsNodes("node-5").heldUntil(30, new Undo.ClearTraffic("tag"));
+    }
+
+    Explanation slowerThan(Duration most) {
+        limit = most;
+        return explain("latency.p99", Reason.SLOW, List.of());
+    }
+
+    /** The client writes, and the jobs that it created in that time never finish. */
+    Explanation unfinished(double from, double to) {
+        kind = Op.Kind.WRITE;
+        var read = ops().stream()
+                .collect(Collectors.toMap(
+                        Op::key, op -> op.ended() < at(from) || op.ended() > at(to) ? 1 : Ledger.UNFINISHED));
+        add(Entry.ReadBack.of(at(END), CLIENT, "through the Service", true, read));
+        return explain("noDataLoss", Reason.DATA_LOST, List.of());
+    }
+
     Scene heldUntil(double healed, Undo step) {
         undo.add(step);
         return add(new Entry.Healed(at(healed)));
@@ -221,7 +256,11 @@ final class Scene {
     }
 
     Explanation outage() {
-        var spans = Spans.of(failures.keySet().stream());
+        return outage(Spans.of(failures.keySet().stream()));
+    }
+
+    /** @param spans what the judge measured */
+    Explanation outage(Spans spans) {
         var length = Duration.ofNanos(spans.end() - spans.start());
         return explain(
                 "recoveryTime",
@@ -261,7 +300,8 @@ final class Scene {
                         null,
                         false,
                         unchecked)));
-        all.add(new Entry.Injecting(at(0), new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo)));
+        all.add(new Entry.Injecting(
+                at(0), new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo, List.of(), latency)));
         all.add(new Entry.PhaseBegan(at(END), Phase.READ_BACK));
         all.addAll(ops());
         all.sort(Comparator.comparingLong(Entry::at));
@@ -280,7 +320,7 @@ final class Scene {
         all.add(new Finding(
                 promise,
                 Verdict.BROKEN,
-                Optional.of(Duration.ofSeconds(5)),
+                Optional.of(limit),
                 Optional.of(Duration.ofSeconds(END + 5)).filter(any -> promise.startsWith("scaleOut")),
                 Duration.ZERO,
                 "",
@@ -308,7 +348,7 @@ final class Scene {
                             Op.Connection.NEW,
                             due,
                             due,
-                            due + 5_000_000,
+                            due + (slow.from() <= due && due < slow.to() ? slowNanos : 5_000_000),
                             error.isPresent() ? Op.Outcome.FAIL : Op.Outcome.OK,
                             "key" + i,
                             error.orElse(""),
@@ -418,6 +458,10 @@ final class Scene {
         ScenePod listens(double seconds, String... callers) {
             add(new Diagnostic.PortsSeen(at(seconds), name, List.of(8080), List.of(callers)));
             return this;
+        }
+
+        void listensOn(double seconds, int port) {
+            add(new Diagnostic.PortsSeen(at(seconds), name, List.of(port), List.of()));
         }
 
         ScenePod listensNowhere(double seconds) {

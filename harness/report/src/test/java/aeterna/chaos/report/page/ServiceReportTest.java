@@ -188,7 +188,10 @@ class ServiceReportTest {
                 .contains(
                         "[1] client db: proves <connections>", "40 s to node failure detection and 320 s to eviction");
         assertThat(new JUnitXml(histories, List.of(), List.of()).text())
-                .contains(": web is not Ready. Cause unknown. [" + TIMERS, "verdict: BROKEN: ", CONDITIONS);
+                .contains(
+                        ": web is not Ready. Cause unknown. The fault was: break the fake. [" + TIMERS,
+                        "verdict: BROKEN: ",
+                        CONDITIONS);
     }
 
     @Test
