@@ -1,6 +1,8 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.check.LoginOutages;
+import aeterna.chaos.check.UsedUpRateLimits;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
@@ -108,16 +110,17 @@ final class EarlyVerdict {
                                 .filter(remark -> remark.kind() == Remark.Kind.ESSENTIAL)
                                 .map(remark -> "; " + remark.text())
                                 .collect(Collectors.joining("", finding.statement(), "")),
-                        history);
+                        promise, finding, history);
                 return;
             }
         }
         judgeAfter(Collections.max(List.of(LONGEST_INTERVAL, time.since(now).multipliedBy(PAUSE_PER_EFFORT))), promise);
     }
 
-    /** Volumes that only a testbed cannot move may still excuse it. */
-    private void announce(String miss, History history) {
-        if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()) {
+    /** Volumes that only a testbed cannot move may still excuse it, and so may a rate limit. */
+    private void announce(String miss, Promise promise, Finding finding, History history) {
+        if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()
+                && UsedUpRateLimits.excuse(promise, finding, history, promise::judge).isEmpty()) {
             progress.report("already BROKEN: " + miss);
         }
     }
@@ -133,7 +136,7 @@ final class EarlyVerdict {
             }
             if (ClearMiss.isCertain(promise, finding, history, now)) {
                 missed.put(promise, now - measured.toNanos());
-                announce(finding.statement(), history);
+                announce(finding.statement(), promise, finding, history);
                 return;
             }
         }
