@@ -1,10 +1,10 @@
 package aeterna.chaos.run;
 
-import aeterna.chaos.model.Finding;
 import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.check.UsedUpRateLimits;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
@@ -110,7 +110,9 @@ final class EarlyVerdict {
                                 .filter(remark -> remark.kind() == Remark.Kind.ESSENTIAL)
                                 .map(remark -> "; " + remark.text())
                                 .collect(Collectors.joining("", finding.statement(), "")),
-                        promise, finding, history);
+                        promise,
+                        finding,
+                        history);
                 return;
             }
         }
@@ -120,7 +122,8 @@ final class EarlyVerdict {
     /** Volumes that only a testbed cannot move may still excuse it, and so may a rate limit. */
     private void announce(String miss, Promise promise, Finding finding, History history) {
         if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()
-                && UsedUpRateLimits.excuse(promise, finding, history, promise::judge).isEmpty()) {
+                && UsedUpRateLimits.excuse(promise, finding, history, promise::judge)
+                        .isEmpty()) {
             progress.report("already BROKEN: " + miss);
         }
     }
