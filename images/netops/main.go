@@ -58,6 +58,7 @@ func commands() []command {
 		{name: "hold", synopsis: "--wanted JSON [--timeout 500ms]", runContext: runHold},
 		{name: "arp", synopsis: "--container ID [--container ID …]", run: runARP},
 		{name: "connections", synopsis: "--container ID [--container ID …]", run: runConnections},
+		{name: "routes", synopsis: "--container ID", runContext: runRoutes},
 		{name: "sockets", synopsis: "--container ID [--container ID …]", run: runSockets},
 		{name: "inspect", synopsis: "--container ID [--container ID …] [--pod UID …] [--text T …]", run: runInspect},
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
@@ -37,6 +38,12 @@ public interface ClientSession extends Session {
     /** The fault is about to be injected. The session may report to the listener until it is closed. */
     @API(status = INTERNAL)
     default void endBaseline(ClientNotices notices) {}
+
+    /** The connections of its requests, if the protocol shows them. */
+    @API(status = INTERNAL)
+    default Optional<LocalPorts> localPorts() {
+        return Optional.empty();
+    }
 
     /** Passes on the result of a request. A simulated session cannot block, so it completes the stage later instead. */
     @API(status = INTERNAL)

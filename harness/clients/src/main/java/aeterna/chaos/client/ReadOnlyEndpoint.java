@@ -3,6 +3,7 @@ package aeterna.chaos.client;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** An endpoint whose protocol cannot write. Its ping is a read over a new connection. */
@@ -21,7 +22,18 @@ public abstract class ReadOnlyEndpoint implements CustomEndpoint {
 
     /** A session that refuses writes. */
     protected final ClientSession session(String protocol, Function<Duration, Reply> read, Runnable close) {
+        return session(protocol, read, close, Optional.empty());
+    }
+
+    /** The same, for a protocol that shows its connections. */
+    protected final ClientSession session(
+            String protocol, Function<Duration, Reply> read, Runnable close, Optional<LocalPorts> ports) {
         return new ClientSession() {
+            @Override
+            public Optional<LocalPorts> localPorts() {
+                return ports;
+            }
+
             @Override
             public Reply write(String key, Duration within) {
                 throw new IllegalStateException(name + " is a " + protocol + " client, which cannot write");

@@ -331,6 +331,11 @@ public final class TemplateEndpoint implements CustomEndpoint {
         }
 
         @Override
+        public Optional<LocalPorts> localPorts() {
+            return Optional.of(http.localPorts());
+        }
+
+        @Override
         public Reply writeUnchecked(String key, Duration within) {
             return compared(
                     UsualAnswers.AnswerKind.WRITE, plan.write(), user.send(http, plan.write(), key, Map.of(), within));

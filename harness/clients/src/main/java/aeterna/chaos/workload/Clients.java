@@ -9,6 +9,7 @@ import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.SavedValues;
@@ -438,6 +439,11 @@ public final class Clients implements Workload {
             @Override
             public void endBaseline(ClientNotices notices) {
                 clientSession.endBaseline(notices);
+            }
+
+            @Override
+            public Optional<LocalPorts> localPorts() {
+                return clientSession.localPorts();
             }
 
             @Override

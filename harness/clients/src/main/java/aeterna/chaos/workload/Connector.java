@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.client.ClientNotices;
+import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.model.Op.ReadResult;
@@ -33,6 +34,11 @@ public interface Connector extends AutoCloseable {
 
     /** As {@link aeterna.chaos.client.ClientSession#endBaseline}. */
     default void endBaseline(ClientNotices notices) {}
+
+    /** As {@link aeterna.chaos.client.ClientSession#localPorts}. */
+    default Optional<LocalPorts> localPorts() {
+        return Optional.empty();
+    }
 
     /** Closes the connections. */
     @Override

@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * An open-loop client: requests start on a fixed schedule and never wait for each other, so a slow stack does not reduce the load.
@@ -69,6 +70,7 @@ public final class OpenLoop implements Workload {
         private final LedgerKeys keys;
         private final ClientLedger ledger;
 
+        private final UsedPorts ports;
         private final long origin;
         private boolean stopped;
         private int inFlight;
@@ -84,6 +86,7 @@ public final class OpenLoop implements Workload {
             this.time = time;
             this.recorder = recorder;
             this.connection = connection;
+            ports = new UsedPorts(client, connection.localPorts(), time, recorder);
             origin = time.nanos();
             keys = LedgerKeys.of(client.name(), time.wallTime());
             ledger = new ClientLedger(client, reader, keys.prefix(), time, recorder);
@@ -148,6 +151,7 @@ public final class OpenLoop implements Workload {
         @Override
         public synchronized void stop() {
             stopped = true;
+            ports.flush();
         }
 
         @Override
@@ -247,6 +251,7 @@ public final class OpenLoop implements Workload {
                     release();
                     settle(time.nanos(), Answer.unknown(said(failed)));
                 }
+                ports.sent(scheduled);
             }
 
             private void answered(long at, Answer answer) {

@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.client.ClientNotices;
+import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,6 +150,11 @@ public final class WrittenKeys {
             @Override
             public void endBaseline(ClientNotices notices) {
                 owner.endBaseline(notices);
+            }
+
+            @Override
+            public Optional<LocalPorts> localPorts() {
+                return owner.localPorts();
             }
 
             @Override

@@ -1,10 +1,13 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.RunEvent.ConnectionsSeen;
 import aeterna.chaos.model.RunEvent.WorkloadsHit;
 import aeterna.chaos.model.StepEvent;
@@ -77,7 +80,7 @@ public final class ClientReach {
             planned.hit().nodes().forEach(node -> names.add("a pod on " + node));
         }
         if (names.isEmpty()) {
-            return Optional.empty();
+            return idleReplicas(history, planned);
         }
         var what = Words.first(NAMED, names);
         if (seen.isEmpty() || !seen.get(0).observed()) {
@@ -106,6 +109,25 @@ public final class ClientReach {
                                 ? "Add a client for " + service
                                 : "Aim the fault at a workload that clients use")
                         + ", or drop the experiment"));
+    }
+
+    /** A caller with one connection uses one replica, so a fault of another one does not test it. */
+    private static Optional<UnreachedTargets> idleReplicas(History history, Injected planned) {
+        var hit = planned.hit().pods();
+        return history.first(Diagnostic.PodsUnused.class)
+                .filter(unused -> !hit.isEmpty()
+                        && unused.pods().containsAll(hit)
+                        && planned.hit().nodes().isEmpty()
+                        && history.first(RunEvent.ActedAgain.class).isEmpty()
+                        && !history.scheduled())
+                .map(any -> new UnreachedTargets(
+                        false,
+                        "the fault hit a replica without traffic: clients and callers were connected only to other pods than "
+                                + Words.first(
+                                        NAMED,
+                                        hit.stream()
+                                                .map(pod -> pod.substring(pod.indexOf('/') + 1))
+                                                .toList())));
     }
 
     /** The workloads with a pod that was not Ready after the injection, without Jobs. */

@@ -6,6 +6,7 @@ import aeterna.chaos.check.ClientReach.UnreachedTargets;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
@@ -178,5 +179,15 @@ class ClientReachTest {
 
         assertThat(UnusedDependencies.note(new History(entries)).orElse(""))
                 .isEqualTo(named ? "no request failed while db had no Ready pod, so the clients may not use it" : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop/db-0, reached", "shop/db-1, noted"})
+    void aReplicaWithoutTrafficIsNoted(String pod, String expected) {
+        entries.add(new Diagnostic.PodsUnused(1, List.of("shop/db-1", "shop/db-2")));
+        entries.add(new WorkloadsHit(2, Set.of("shop/db"), Set.of(), false));
+        entries.add(
+                new Entry.Injecting(3, new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), List.of())));
+        assertThat(outcome()).isEqualTo(expected);
     }
 }

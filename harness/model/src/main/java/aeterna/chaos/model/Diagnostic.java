@@ -74,6 +74,27 @@ public sealed interface Diagnostic extends Entry {
     record PortsSeen(long at, String uid, List<Integer> listening, List<String> callers) implements Diagnostic {}
 
     /**
+     * The connections over which a client sent its latest requests.
+     *
+     * @param ports the local port by the request's scheduled time
+     */
+    record PortsUsed(long at, String client, Map<Long, Integer> ports) implements Diagnostic {}
+
+    /**
+     * The pods to which node ports have routed the latest new connections.
+     *
+     * @param ports the connections' source ports by the pod's uid
+     */
+    record PortsRouted(long at, Map<String, List<Integer>> ports) implements Diagnostic {}
+
+    /**
+     * The pods to which no client or other workload had recently connected, although other pods of their workloads were used.
+     *
+     * @param pods as {@code namespace/name}
+     */
+    record PodsUnused(long at, List<String> pods) implements Diagnostic {}
+
+    /**
      * A running container, after the experiment.
      *
      * @param uid its pod's

@@ -15,7 +15,8 @@ import java.util.function.UnaryOperator;
  * @param logLines the most telling new log lines of the pods on the failing path, each with its pod and count
  * @param limits the resource limits that those pods ran into
  * @param versions what a change of version adds; empty for other faults
- * @param observations what the fault hit, whether those pods stayed in their Services, and which requests failed; only without a cause
+ * @param observations the failed requests by pod. Without a cause, also what the fault hit, whether those pods stayed in their Services,
+ *     and which requests failed
  */
 public record Explanation(
         List<Milestone> events,

@@ -14,8 +14,10 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A cluster under test: its Kubernetes API and any node-level controls. An unsupported control throws a {@link Problem} that names it.
@@ -152,6 +154,14 @@ public interface Testbed extends AutoCloseable {
     /** The IPv4 connections that its nodes track; none without node access. */
     default List<TrackedConnection> connections() {
         return List.of();
+    }
+
+    /**
+     * Reports the source ports of the clients' new connections by the address of the pod that got them, until closed. Reports nothing
+     * without node access.
+     */
+    default Subscription watchRoutes(Consumer<Map<String, List<Integer>>> routes) {
+        return () -> {};
     }
 
     /** The TCP connections of the pods on these nodes; none without node access. */

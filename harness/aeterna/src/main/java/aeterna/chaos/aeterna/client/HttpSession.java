@@ -1,6 +1,7 @@
 package aeterna.chaos.aeterna.client;
 
 import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.http.HttpOnce;
 import java.time.Duration;
@@ -47,6 +48,11 @@ record HttpSession(
                                 read.request().apply(key), within, read.result().apply(key))
                         .ofRead())
                 .orElseGet(() -> read(within));
+    }
+
+    @Override
+    public Optional<LocalPorts> localPorts() {
+        return Optional.of(http.localPorts());
     }
 
     @Override

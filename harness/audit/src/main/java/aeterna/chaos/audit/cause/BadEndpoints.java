@@ -45,6 +45,7 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
         return FoundCause.first(
                 this::undetectedNode,
                 this::unreadyPublished,
+                this::pinned,
                 this::notRemoved,
                 new Shutdowns(facts, failure, hop, workload)::cause,
                 new NewEndpoints(facts, failure, path, hop, workload)::cause,
@@ -63,6 +64,7 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
         var routed = routed(pod -> facts.lostItsNode(pod) ? facts.silenced(pod) : Spans.NONE);
         return failure.isMostlyIn(routed)
                         && !failure.wasServedIn(routed.without(failure.span()))
+                        && !failure.wentElsewhere(facts, hop, facts::lostItsNode)
                         && published().isEmpty()
                 ? Optional.of(NodeFailure.undetected(facts, failure, List.of(workload), routed.end()))
                 : Optional.empty();
@@ -97,9 +99,42 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                                         new Fixes(facts).ofObject(service, setting, Remedies.ofSpec(setting)))));
     }
 
+    /** A caller that used only some pods, and stayed with one that hung. No probe ends an open connection. */
+    private Optional<FoundCause> pinned() {
+        var frozen = workload.before().stream().filter(facts::isFrozen).toList();
+        var spare = workload.before().stream()
+                .filter(pod -> facts.wasUnused(pod) && !facts.isHit(pod))
+                .findFirst();
+        if (frozen.size() != 1
+                || facts.wasUnused(frozen.get(0))
+                || spare.isEmpty()
+                || !failure.isMostlyIn(facts.silenced(frozen.get(0)))) {
+            return Optional.empty();
+        }
+        return hop.caller()
+                .map(
+                        caller -> FoundCause.of(
+                                        "pinned-connection",
+                                        workload,
+                                        "It waited on its connection to the pod "
+                                                + frozen.get(0).name() + ", which hung, while the pod "
+                                                + spare.get().name()
+                                                + " had no traffic. A readiness probe does not end an open connection.")
+                                .advising(
+                                        "Let the client of " + caller.title()
+                                                + " close a connection that does not answer, with a request timeout or a keepalive ping."));
+    }
+
     /** Some pods hung or were disturbed, and stayed endpoints while others could have served. */
     private Optional<FoundCause> notRemoved() {
-        var hit = workload.before().stream().filter(facts::isHit).toList();
+        // A partition hits the pods on both of its sides.
+        var serving = PodRequests.in(facts, failure.span()).stream()
+                .filter(PodRequests::served)
+                .map(PodRequests::pod)
+                .toList();
+        var hit = workload.before().stream()
+                .filter(pod -> facts.isHit(pod) && !serving.contains(pod))
+                .toList();
         var frozen = hit.stream().anyMatch(facts::isFrozen);
         var routed = routed(pod -> !hit.contains(pod) ? Spans.NONE : frozen ? facts.silenced(pod) : facts.held);
         var disturbed = facts.undoneBy(Undo.ClearTraffic.class) && hit.stream().noneMatch(facts::onHitNode);
@@ -107,7 +142,8 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                 || facts.history.scheduled()
                 || hit.size() == hop.endpointsAt(facts.fault).size()
                 || !hit.stream().allMatch(pod -> hop.routedTo(pod).contains(facts.fault))
-                || !failure.isMostlyIn(routed)) {
+                || !failure.isMostlyIn(routed)
+                || failure.wentElsewhere(facts, hop, hit::contains)) {
             return Optional.empty();
         }
         return container().map(container -> {
@@ -142,7 +178,10 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                                 "unreachable-endpoint",
                                 workload,
                                 kept + ". The pod stayed Ready during the network fault.")
-                        .advising("Let the callers or a proxy time out and retry on another pod.");
+                        .advising(
+                                failure.wasAnswered()
+                                        ? "Use a readiness probe that fails while the pod cannot reach the peers that it needs."
+                                        : "Let the callers or a proxy time out and retry on another pod.");
             }
             return (probe.isEmpty()
                             ? FoundCause.of(

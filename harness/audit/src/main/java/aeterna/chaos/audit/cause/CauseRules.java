@@ -268,6 +268,11 @@ public final class CauseRules implements Explainer {
                 evidence.logLines(),
                 evidence.limits(),
                 versions.evidence(involved, period),
-                found.isPresent() ? List.of() : new FaultEvidence(facts, period).sentences());
+                Stream.concat(
+                                found.isPresent()
+                                        ? Stream.empty()
+                                        : new FaultEvidence(facts, period).sentences().stream(),
+                                PodRequests.sentence(facts, period).stream())
+                        .toList());
     }
 }

@@ -55,6 +55,8 @@ final class Facts {
 
     final List<PodSet> workloads;
 
+    final RequestPods requestPods;
+
     /** When the rollback of a change began; never for other faults. */
     final long rollback;
 
@@ -117,6 +119,14 @@ final class Facts {
                     return new PodSet(name, one.getValue(), written.findFirst());
                 })
                 .toList();
+        requestPods = new RequestPods(history, workloads);
+    }
+
+    /** Whether no client or caller had used that pod before the fault, although other pods of its workload were used. */
+    boolean wasUnused(PodLife pod) {
+        return history.first(Diagnostic.PodsUnused.class)
+                .filter(unused -> unused.pods().contains(pod.id()))
+                .isPresent();
     }
 
     /** Whether the fault deployed another version. */

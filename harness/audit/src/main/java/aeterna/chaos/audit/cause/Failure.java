@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The requests that broke a promise.
@@ -24,6 +26,9 @@ import java.util.regex.Pattern;
 record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outage, Optional<Duration> limit) {
     /** The share of the bad requests that a state must explain to be their cause. */
     static final double MOST = 0.6;
+
+    /** The share that leaves no room for a second cause. */
+    static final double NEARLY_ALL = 0.9;
 
     private static final Pattern REFUSED = Pattern.compile("(?i)refused|failed to connect|ConnectException");
     private static final Pattern UNANSWERED = Pattern.compile(
@@ -123,14 +128,26 @@ record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outag
         return served >= 3 && served >= 0.7 * sent.size();
     }
 
-    /** Whether some requests of this kind succeeded in that time. A client that reuses its connection may be bound to one pod. */
-    boolean wasPartlyServedIn(Facts facts, Spans spans) {
-        return facts.history.externalClients().stream()
-                        .filter(other -> other.origin().equals(client.origin()) && other.kind() == client.kind())
-                        .flatMap(other -> facts.history.ops(other).stream().filter(op -> !isBad(other, op)))
-                        .filter(op -> spans.contains(op.scheduled()))
-                        .count()
-                >= 3;
+    /**
+     * The share of the bad requests that went to such pods, among those that went to a pod of that Service. Empty unless most are known to
+     * have, which is only possible for the first Service on their way.
+     */
+    Optional<Double> shareAt(Facts facts, Hop hop, BiPredicate<Op, PodLife> which) {
+        var uids = hop.pods().map(PodLife::uid).collect(Collectors.toSet());
+        var known = share(op ->
+                facts.requestPods.of(op).filter(pod -> uids.contains(pod.uid())).isPresent());
+        var matching = share(op -> facts.requestPods
+                .of(op)
+                .filter(pod -> uids.contains(pod.uid()) && which.test(op, pod))
+                .isPresent());
+        return known >= MOST ? Optional.of(matching / known) : Optional.empty();
+    }
+
+    /** Whether most bad requests are known to have gone to other pods of that Service. */
+    boolean wentElsewhere(Facts facts, Hop hop, Predicate<PodLife> which) {
+        return shareAt(facts, hop, (op, pod) -> which.test(pod))
+                .filter(share -> share < MOST)
+                .isPresent();
     }
 
     /** Whether most bad requests timed out while the host had no idle CPU. */

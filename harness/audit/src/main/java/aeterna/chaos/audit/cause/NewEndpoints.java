@@ -2,7 +2,7 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.kubernetes.lifecycle.ReadinessRules;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
-import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +26,10 @@ record NewEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
 
     private Optional<FoundCause> cause(Yaml container) {
         var probed = container.has(READINESS);
-        var stopping = Spans.union(workload.before().stream().map(pod -> pod.in(PodStep.TERMINATING)));
-        if (probed && failure.shareIn(stopping) >= 0.9) {
-            // The old pods may just as well be the ones that failed.
-            return Optional.empty();
-        }
-        var closed = failure.isMostlyIn(portClosed()) || (hop.caller().isEmpty() && failure.wasRefused());
-        if (!closed && !failedByThemselves()) {
+        var share = failure.shareAt(facts, hop, (op, pod) -> hasJustStarted(pod, op));
+        var onlyNew = share.map(known -> known >= Failure.NEARLY_ALL).orElseGet(this::hadNoOtherEndpoint);
+        var closed = failure.isMostlyIn(portClosed()) || (onlyNew && failure.wasRefused());
+        if (share.filter(known -> known < Failure.MOST).isPresent() || !(closed || (onlyNew && failedByThemselves()))) {
             return Optional.empty();
         }
         var place = ProbeFixes.place(Optional.of(container), READINESS);
@@ -99,33 +96,26 @@ record NewEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
         }));
     }
 
-    /**
-     * Whether the errors can only be those of the new pods. Behind a caller, they can be the caller's. They can also come from a disturbed
-     * dependency, from an overloaded host, or from something that fails the old pods alike.
-     */
+    private boolean hasJustStarted(PodLife pod, Op request) {
+        return workload.pods().contains(pod)
+                && (pod.isNew() || pod.restarts().stream().anyMatch(at -> at <= request.ended() + Facts.BLUR));
+    }
+
+    /** Behind a caller, the errors can be the caller's own. */
+    private boolean hadNoOtherEndpoint() {
+        var others = Spans.union(hop.pods()
+                .filter(pod -> !pod.isNew() && pod.restarts().isEmpty())
+                .map(hop::routedTo));
+        return hop.caller().isEmpty() && failure.shareIn(others) <= 1 - Failure.NEARLY_ALL;
+    }
+
+    /** New pods also fail because of a disturbed dependency, an overloaded host, or what a newer version has left behind. */
     private boolean failedByThemselves() {
-        var old = Spans.union(workload.before().stream()
-                        .filter(pod -> pod.restarts().isEmpty())
-                        .map(pod -> hop.routedTo(pod).and(facts.working(pod))))
-                .and(failure.span());
-        return hop.caller().isEmpty()
-                && !mayBeOldVersion()
+        return failure.from() < facts.rollback
                 && !failure.mayBeOverload(facts)
                 && path.stream()
                         .filter(other -> other.caller().isPresent())
-                        .noneMatch(other -> other.wasDisturbed(facts))
-                && (!failure.isMostlyIn(old) || failure.wasPartlyServedIn(facts, old));
-    }
-
-    /** A new version can make the old pods fail, and its own answers then pass for theirs. A rollback mixes them too. */
-    private boolean mayBeOldVersion() {
-        var joined = hop.sinceJoining(facts, workload).start();
-        return facts.isChange()
-                && (failure.from() < joined - Spans.SECOND
-                        || failure.from() >= facts.rollback
-                        || !new PodVersions(facts, workload)
-                                .failing(workload.before(), failure.span())
-                                .isEmpty());
+                        .noneMatch(other -> other.wasDisturbed(facts));
     }
 
     /** Whether keeping the new pods out of the Service would have left another pod to serve. */

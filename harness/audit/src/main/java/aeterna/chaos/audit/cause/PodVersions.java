@@ -2,7 +2,9 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Diagnostic;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The pods of a workload that a change has replaced, by their version. */
@@ -32,8 +34,27 @@ record PodVersions(Facts facts, PodSet workload) {
                 .toList();
     }
 
-    /** Those of the pods that exited or logged a new error in that time, before they were asked to stop. */
+    /**
+     * Those of the pods that failed in that time, before they were asked to stop. The requests of the clients decide that. For a pod that
+     * got too few, an exit or a new error in its log does.
+     */
     List<PodLife> failing(List<PodLife> pods, Spans period) {
+        var requests = requests(period);
+        var complaining = complaining(pods, period);
+        return pods.stream()
+                .filter(pod -> Optional.ofNullable(requests.get(pod.uid()))
+                        .filter(its -> its.failed() || its.served())
+                        .map(PodRequests::failed)
+                        .orElseGet(() -> complaining.contains(pod)))
+                .toList();
+    }
+
+    private Map<String, PodRequests> requests(Spans period) {
+        return PodRequests.in(facts, period).stream()
+                .collect(Collectors.toMap(its -> its.pod().uid(), PodRequests::beforeStop));
+    }
+
+    private List<PodLife> complaining(List<PodLife> pods, Spans period) {
         return pods.stream()
                 .filter(pod -> pod.exits().stream().anyMatch(at -> period.touches(at - Facts.BLUR, at + Facts.BLUR))
                         || facts.log(pod)
@@ -48,12 +69,15 @@ record PodVersions(Facts facts, PodSet workload) {
         var ready = pod.ready().start();
         return ready < period.end()
                 && pod.exits().isEmpty()
+                && !Optional.ofNullable(requests(period).get(pod.uid()))
+                        .map(PodRequests::failed)
+                        .orElse(false)
                 && facts.log(pod)
                         .filter(line -> Diagnostic.LogLine.alarms(line.text()) && line.first() < pod.stopped())
                         .allMatch(line -> line.last() < ready);
     }
 
-    /** Which versions' pods were {@link #failing}; empty if none was. */
+    /** Which versions' pods logged errors or exited; empty if none did. */
     Optional<String> evidence(Spans period) {
         var parts = Stream.of(
                         count(workload.before(), period, "of the previous version"),
@@ -66,7 +90,7 @@ record PodVersions(Facts facts, PodSet workload) {
     }
 
     private Optional<String> count(List<PodLife> pods, Spans period, String version) {
-        var failed = failing(pods, period).size();
+        var failed = complaining(pods, period).size();
         var who = pods.size() == 1 ? "the pod " : failed + " of the " + pods.size() + " pods ";
         return Optional.of(who + version).filter(any -> failed > 0);
     }

@@ -18,7 +18,7 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
     private static final long LAG = 3 * Spans.SECOND / 2;
 
     /** A watch reports a pod's deletion up to this much later than the kubelet acts on it. */
-    private static final long REPORTED = Spans.SECOND / 5;
+    static final long REPORTED = Spans.SECOND / 5;
 
     Optional<FoundCause> cause() {
         // A rollback also stops the pods that the rollout has created.
@@ -27,7 +27,10 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
                 .toList();
         var leaving = Spans.of(stopped.stream()
                 .map(pod -> new Span(pod.stopped(), Math.min(pod.deleted(), facts.end) + LAG)));
-        if (failure.shareIn(leaving) < 0.9 || hop.container(facts, workload).isEmpty()) {
+        var atStopping = failure.shareAt(facts, hop, (op, pod) -> op.ended() > pod.stopped() - Spans.SECOND);
+        if (failure.shareIn(leaving) < Failure.NEARLY_ALL
+                || atStopping.filter(share -> share <= 1 - Failure.NEARLY_ALL).isPresent()
+                || hop.container(facts, workload).isEmpty()) {
             return Optional.empty();
         }
         var container = hop.container(facts, workload).get();
@@ -35,8 +38,10 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
         // A rollout stops an old pod when a new one joins, and a new pod without a probe refuses requests too.
         var unprobed = !container.has(READINESS)
                 && failure.isMostlyIn(hop.sinceJoining(facts, workload))
-                && (hop.caller().isPresent() || failure.wasRefused());
-        if (unprobed && hooked) {
+                && atStopping
+                        .map(share -> share < Failure.NEARLY_ALL)
+                        .orElse(hop.caller().isPresent() || failure.wasRefused());
+        if (unprobed ? hooked : atStopping.filter(share -> share < Failure.MOST).isPresent()) {
             return Optional.empty();
         }
         var grace = workload.gracePeriod() * Spans.SECOND;
@@ -93,7 +98,7 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                                 + " exit while they still have requests or open connections.")
                                 .advising(
                                         "On SIGTERM, finish the requests in progress and close idle connections before exiting."))
-                .filter(any -> failure.shareIn(afterStop(stopped, sleep, sleep + LAG)) >= 0.9);
+                .filter(any -> failure.shareIn(afterStop(stopped, sleep, sleep + LAG)) >= Failure.NEARLY_ALL);
     }
 
     /** @param hadNoTime whether the hook or the lost requests outlasted the grace period. Otherwise a longer one may change nothing */

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 record VersionCauses(Facts facts) {
     private static final int LISTED = 8;
 
-    /** The causes of failed requests that a restart of one version would not have. They rest on which pods complained. */
+    /** The causes of failed requests that a restart of one version would not have. They rest on which pods failed. */
     Optional<FoundCause> ofPods(Failure failure, List<Hop> path) {
         if (!facts.isChange() || !failure.wasAnswered() || failure.mayBeOverload(facts)) {
             return Optional.empty();

@@ -122,8 +122,13 @@ class OutageCausesTest {
     @Test
     void aReadinessProbePassesTooEarly() {
         scene.workload("web", 2, container("readinessProbe: {httpGet: null, tcpSocket: {port: 8080}}"));
-        cause(rolls("web", 1, 0).failing(1.1, 20, UNAVAILABLE).outage(), "ready-too-early", "web")
-                .advises();
+        noCause(rolls("web", 1, 0).failing(1.1, 20, UNAVAILABLE).outage());
+
+        scene.failingAt(scene.latest(), scene.pod("web-2"), 1.1, 20, UNAVAILABLE);
+        cause(scene.outage(), "ready-too-early", "web").advises();
+
+        noCause(scene.failingAt(scene.pod("web-2"), scene.latest(), 1.1, 20, UNAVAILABLE)
+                .outage());
     }
 
     @Test
@@ -233,7 +238,8 @@ class OutageCausesTest {
 
     @Test
     void newPodsAreNotBlamedForTimeoutsOnASaturatedHost() {
-        cause(timesOutAfterRollout().broken("recoveryTime"), "ready-too-early", "web");
+        timesOutAfterRollout().failingAt(scene.latest(), scene.latest(), 1.1, 1.6, REFUSED);
+        cause(scene.broken("recoveryTime"), "ready-too-early", "web");
         noCause(scene.add(new Entry.Saturated(Scene.at(5), Scene.at(55))).broken("recoveryTime"));
     }
 

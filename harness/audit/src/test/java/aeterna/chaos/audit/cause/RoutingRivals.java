@@ -9,6 +9,7 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeSet;
 
 /** The rivals of the causes that lie in a Service, its endpoints or its callers. */
@@ -149,19 +150,29 @@ final class RoutingRivals {
         });
         rivals.add("ready-too-early", "a dependency that restarted too", (scene, rival) -> {
             rolls(scene.workload("web", 2).workload("db", 2).calls("web", "db"), "web", 1, 0);
+            var fresh = scene.latest();
             if (rival) {
                 scene.pod("db-1").killed();
                 scene.successor("db", "a").starts(0.2, 2);
             }
-            return scene.failing(1.1, 20, UNAVAILABLE).outage();
+            return scene.failingAt(fresh, scene.pod("web-2"), 1.1, 20, UNAVAILABLE)
+                    .outage();
         });
-        rivals.add("ready-but-failing", "an overload that fails the old pods alike", (scene, rival) -> {
+        rivals.add("ready-but-failing", "old pods that fail", (scene, rival) -> {
             scene.workload("web", 2).pod("web-1").killed();
-            scene.successor("web", "a").starts(0.2, 2);
-            for (var second = 2; second < 60; second++) {
-                scene.failing(second + (rival ? 0 : 0.5), second + 1, "timeout");
-            }
-            return scene.outage();
+            var fresh = scene.successor("web", "a").starts(0.2, 2);
+            return scene.failingAt(
+                            rival ? scene.pod("web-2") : fresh, rival ? fresh : scene.pod("web-2"), 2, 60, "timeout")
+                    .outage();
+        });
+        rivals.add("pinned-connection", "a caller that uses every pod", (scene, rival) -> {
+            scene.workload("web", 1)
+                    .workload("db", 2)
+                    .calls("web", "db")
+                    .hits("db-1")
+                    .heldUntil(30, freeze);
+            scene.add(new Diagnostic.PodsUnused(Scene.at(-1), rival ? List.of() : List.of("shop/db-2")));
+            return scene.failing(0.1, 30, "HTTP 504").outage();
         });
         rivals.add(
                 "readiness-too-slow", "a probe that never fails", (scene, rival) -> disturbed(scene, freeze, !rival));

@@ -58,6 +58,7 @@ final class Scene {
     private final List<Undo> undo = new ArrayList<>();
     private Op.Kind kind = Op.Kind.READ;
     private boolean unchecked;
+    private List<ScenePod> turns = List.of();
     private Duration limit = Duration.ofSeconds(5);
     private Optional<Duration> latency = Optional.empty();
     private Span slow = new Span(0, 0);
@@ -229,6 +230,12 @@ final class Scene {
         return this;
     }
 
+    /** Requests go to the two pods in turn, and those to the first one fail in that time. */
+    Scene failingAt(ScenePod failing, ScenePod other, double from, double to, String error) {
+        turns = List.of(failing, other);
+        return failing(from, to, error);
+    }
+
     /** The client writes, and the read-back lacks what it wrote in that time. */
     Explanation lost(double from, double to) {
         kind = Op.Kind.WRITE;
@@ -304,6 +311,7 @@ final class Scene {
                 at(0), new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo, List.of(), latency)));
         all.add(new Entry.PhaseBegan(at(END), Phase.READ_BACK));
         all.addAll(ops());
+        all.addAll(connections());
         all.sort(Comparator.comparingLong(Entry::at));
         all.addAll(routes(all));
         all.sort(Comparator.comparingLong(Entry::at));
@@ -341,6 +349,7 @@ final class Scene {
                             .filter(one -> one.getKey().from() <= due
                                     && due < one.getKey().to())
                             .map(Map.Entry::getValue)
+                            .filter(any -> turns.isEmpty() || podOf(i).equals(turns.get(0)))
                             .findFirst();
                     return new Op(
                             CLIENT,
@@ -356,6 +365,24 @@ final class Scene {
                             0);
                 })
                 .toList();
+    }
+
+    private ScenePod podOf(int request) {
+        return turns.get(Math.floorMod(request, 2));
+    }
+
+    private List<Entry> connections() {
+        var ops = new ArrayList<>(turns.isEmpty() ? List.<Op>of() : ops());
+        var regular = ops.size();
+        entries.stream().filter(entry -> regular > 0 && entry instanceof Op).forEach(entry -> ops.add((Op) entry));
+        var seen = new ArrayList<Entry>();
+        for (var i = 0; i < ops.size(); i++) {
+            var op = ops.get(i);
+            seen.add(new Diagnostic.PortsUsed(op.ended(), CLIENT, Map.of(op.scheduled(), 40_000 + i)));
+            seen.add(new Diagnostic.PortsRouted(
+                    op.ended(), Map.of(podOf(i < regular ? i : 0).name, List.of(40_000 + i))));
+        }
+        return seen;
     }
 
     private List<Entry> routes(List<Entry> inOrder) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import okhttp3.MediaType;
 import okhttp3.Request;
 import okhttp3.RequestBody;
@@ -118,7 +119,8 @@ final class GrpcEndpoint extends ReadOnlyEndpoint {
         return session(
                 "grpc",
                 within -> http.exchange(check, within, GrpcEndpoint::health).ofRead(),
-                http::close);
+                http::close,
+                Optional.of(http.localPorts()));
     }
 
     @Override

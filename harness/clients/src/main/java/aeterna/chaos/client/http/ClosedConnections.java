@@ -1,14 +1,11 @@
 package aeterna.chaos.client.http;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
-import javax.net.SocketFactory;
 import okhttp3.Connection;
 import okhttp3.Interceptor;
 import okhttp3.OkHttpClient;
@@ -23,9 +20,9 @@ final class ClosedConnections {
 
     private ClosedConnections() {}
 
+    /** The client's sockets must have channels, because no other socket can be read without waiting. */
     static void replaceIn(OkHttpClient.Builder client) {
-        client.socketFactory(new ChannelSockets())
-                .addInterceptor(ClosedConnections::withOpenConnection)
+        client.addInterceptor(ClosedConnections::withOpenConnection)
                 .addNetworkInterceptor(new ClosedConnections()::requireOpen);
     }
 
@@ -64,33 +61,5 @@ final class ClosedConnections {
 
     private static final class ClosedByServer extends IOException {
         private static final long serialVersionUID = 1;
-    }
-
-    /** Only a socket with a channel can be read without waiting. OkHttp connects its sockets itself. */
-    private static final class ChannelSockets extends SocketFactory {
-        @Override
-        public Socket createSocket() throws IOException {
-            return SocketChannel.open().socket();
-        }
-
-        @Override
-        public Socket createSocket(String host, int port) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
-            throw new UnsupportedOperationException();
-        }
     }
 }

@@ -1,6 +1,7 @@
 package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import okhttp3.Call;
+import okhttp3.Connection;
 import okhttp3.ConnectionPool;
 import okhttp3.Dispatcher;
 import okhttp3.EventListener;
@@ -44,6 +46,7 @@ public final class HttpOnce implements AutoCloseable {
     private final OkHttpClient http;
     private final Optional<Http2Connections> http2;
     private final Redaction redaction;
+    private final LocalPorts ports = new LocalPorts();
     private final UnaryOperator<Duration> connectTimeout;
     /** Clients by timeouts. Building one costs more than a request. */
     private final Map<List<Duration>, OkHttpClient> clients = new ConcurrentHashMap<>();
@@ -69,7 +72,8 @@ public final class HttpOnce implements AutoCloseable {
         // A pool of size 0 makes every request open a connection.
         var kept = connection == Op.Connection.NEW ? 0 : EndpointTraits.DEFAULT.maxInFlight();
         var builder = transport.builder();
-        if (connection == Op.Connection.REUSED && !transport.http2()) {
+        var checksIdle = connection == Op.Connection.REUSED && !transport.http2();
+        if (checksIdle) {
             ClosedConnections.replaceIn(builder);
         }
         http = builder.connectionPool(new ConnectionPool(kept, 5, TimeUnit.MINUTES))
@@ -80,8 +84,13 @@ public final class HttpOnce implements AutoCloseable {
                 .followSslRedirects(false)
                 .fastFallback(false)
                 .connectTimeout(Timeouts.CONNECT)
-                .eventListener(new Departures())
+                .socketFactory(new HttpSockets(ports, checksIdle))
+                .eventListener(new Departures(ports))
                 .build();
+    }
+
+    public LocalPorts localPorts() {
+        return ports;
     }
 
     /** Interprets a response. */
@@ -214,6 +223,17 @@ public final class HttpOnce implements AutoCloseable {
     }
 
     private static final class Departures extends EventListener {
+        private final LocalPorts ports;
+
+        Departures(LocalPorts ports) {
+            this.ports = ports;
+        }
+
+        @Override
+        public void connectionAcquired(Call call, Connection connection) {
+            ports.using(connection.socket());
+        }
+
         @Override
         public void requestHeadersStart(Call call) {
             var departure = call.request().tag(Departure.class);

@@ -10,6 +10,7 @@ import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.ForwardingEndpoint;
 import aeterna.chaos.client.IdleConnections;
 import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.client.MessageQueue;
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
@@ -77,6 +78,11 @@ public final class ExtensionEndpoint implements ForwardingEndpoint, CustomEndpoi
             @Override
             public Reply readKey(String key, Duration within) {
                 return reply(() -> session.readKey(key, within)).ofRead();
+            }
+
+            @Override
+            public Optional<LocalPorts> localPorts() {
+                return session.localPorts();
             }
 
             @Override

@@ -3,6 +3,7 @@ package aeterna.chaos.custom.connect;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Recorder;
@@ -41,7 +42,7 @@ public record ConnectionWatch(
                     // The later steps of a schedule must not be delayed.
                     if (!looked) {
                         looked = true;
-                        recorder.record(look(pods));
+                        look(pods).forEach(recorder::record);
                     }
                 });
             }
@@ -49,9 +50,7 @@ public record ConnectionWatch(
             @Override
             public void close() {
                 if (looked && testbed.disposable()) {
-                    attempt(
-                            recorder,
-                            () -> recorder.record(look(testbed.cluster().pods())));
+                    attempt(recorder, () -> look(testbed.cluster().pods()).forEach(recorder::record));
                 }
             }
         };
@@ -70,7 +69,7 @@ public record ConnectionWatch(
         return testbed.disposable() ? testbed.topology().controlPlane().name() : "";
     }
 
-    private RunEvent.ConnectionsSeen look(List<PodStatus> pods) {
+    private List<Entry> look(List<PodStatus> pods) {
         var entered = file.clients().stream()
                 .flatMap(client ->
                         WorkloadConnections.behind(objects.service(client), client.namespace(objects.namespace()), pods)
@@ -78,11 +77,13 @@ public record ConnectionWatch(
                 .collect(Collectors.toSet());
         var tracked = testbed.connections();
         if (tracked.isEmpty()) {
-            return new RunEvent.ConnectionsSeen(clock.nanos(), false, entered, Map.of(), List.of());
+            return List.of(new RunEvent.ConnectionsSeen(clock.nanos(), false, entered, Map.of(), List.of()));
         }
         var direct = clients.connectsToPods() || !file.userWork().equals(UserWork.NONE);
-        return new WorkloadConnections(testbed.cluster(), pods, entryNode())
-                .seen(clock.nanos(), tracked, entered, direct);
+        var connections = new WorkloadConnections(testbed.cluster(), pods, entryNode());
+        return List.of(
+                connections.seen(clock.nanos(), tracked, entered, direct),
+                new Diagnostic.PodsUnused(clock.nanos(), connections.unused(tracked)));
     }
 
     private static Set<String> workloads(List<PodStatus> pods, Predicate<PodStatus> which) {

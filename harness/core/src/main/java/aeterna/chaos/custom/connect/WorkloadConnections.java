@@ -87,6 +87,21 @@ final class WorkloadConnections {
         return new RunEvent.ConnectionsSeen(at, entered.stream().anyMatch(called::contains), entered, calls, groups);
     }
 
+    /** The Ready pods without a connection from a client or another workload, of the workloads that have one. */
+    List<String> unused(List<TrackedConnection> tracked) {
+        var used = tracked.stream()
+                .filter(connection ->
+                        openedOnEntryNode(connection) || !at(connection.to()).containsAll(at(connection.from())))
+                .map(TrackedConnection::to)
+                .collect(Collectors.toSet());
+        var workloads = used.stream().flatMap(address -> at(address).stream()).collect(Collectors.toSet());
+        return pods.stream()
+                .filter(pod -> pod.ready() && workloads.contains(pod.workload()) && !used.contains(pod.address()))
+                .map(PodStatus::id)
+                .sorted()
+                .toList();
+    }
+
     private Set<String> at(String address) {
         return byAddress.getOrDefault(address, Set.of());
     }

@@ -16,6 +16,7 @@ import aeterna.chaos.observe.OtherNamespace;
 import aeterna.chaos.observe.PodWatch;
 import aeterna.chaos.observe.ReplicaWatch;
 import aeterna.chaos.observe.RouteWatch;
+import aeterna.chaos.observe.ServingPodWatch;
 import aeterna.chaos.observe.TerminationLogs;
 import aeterna.chaos.observe.VolumeWaitWatch;
 import aeterna.chaos.stack.ComponentStack;
@@ -23,6 +24,7 @@ import aeterna.chaos.stack.adapt.Adaptations;
 import aeterna.chaos.time.Timekeeper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The observers and evidence collectors of one trial, apart from the clients.
@@ -59,6 +61,11 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence, 
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
             observers.add(new CpuWaitWatch(testbed, time));
             observers.add(new HalfOpenWatch(testbed, time));
+            observers.add(new ServingPodWatch(
+                    testbed,
+                    Stream.concat(Stream.of(stack.namespace()), otherNamespaces.stream())
+                            .toList(),
+                    time));
             otherNamespaces.forEach(other -> observers.addAll(OtherNamespace.observers(cluster, other, time)));
             observers.add(new VolumeWaitWatch(
                     cluster, stack.namespace(), () -> Adaptations.of(cluster).substituteClasses(), time));

@@ -103,4 +103,14 @@ class WorkloadConnectionsTest {
         cluster.objects.put("StatefulSet/db", "metadata: {ownerReferences: [{kind: Database, name: db}]}");
         assertThat(seen(false).groups()).containsExactly(Set.of("shop/db", "shop/tool"));
     }
+
+    @Test
+    void peersAndProbesAreNoUseOfAReplica() {
+        pod("shop", "db-1", "StatefulSet/db", "10.42.1.9", "db");
+        tracked.add(new TrackedConnection("node-1", WEB, DB, 5432));
+        tracked.add(new TrackedConnection("node-1", DB, "10.42.1.9", 5432));
+        tracked.add(new TrackedConnection("node-1", WORKER, "10.42.1.9", 5432));
+        assertThat(new WorkloadConnections(cluster, cluster.pods(), "node-0").unused(tracked))
+                .containsExactly("shop/db-1");
+    }
 }

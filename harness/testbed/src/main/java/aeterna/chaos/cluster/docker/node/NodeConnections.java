@@ -2,9 +2,17 @@ package aeterna.chaos.cluster.docker.node;
 
 import aeterna.chaos.cluster.PodSocket;
 import aeterna.chaos.cluster.TrackedConnection;
+import aeterna.chaos.cluster.docker.DockerEngine;
+import aeterna.chaos.cluster.state.Subscription;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the connection tracking tables and sockets of node containers. */
 public final class NodeConnections {
@@ -35,5 +43,29 @@ public final class NodeConnections {
                         line.get("inbound").asBoolean(),
                         line.get("unread").asInt()))
                 .toList();
+    }
+
+    /** Follows {@code netops routes}. It returns once that listens, so that it sees the connections that clients keep open. */
+    public static Subscription watchRoutes(Netops netops, String node, Consumer<Map<String, List<Integer>>> routes) {
+        var listening = new CountDownLatch(1);
+        var command = netops.follow(
+                Stream.of("routes", "--container", netops.container(node)),
+                line -> {
+                    listening.countDown();
+                    var ports = new HashMap<String, List<Integer>>();
+                    line.get("ports")
+                            .properties()
+                            .forEach(pod -> ports.put(
+                                    pod.getKey(),
+                                    pod.getValue()
+                                            .valueStream()
+                                            .map(JsonNode::asInt)
+                                            .toList()));
+                    routes.accept(ports);
+                },
+                // A kernel without these events only costs a result its failures by pod.
+                unavailable -> listening.countDown());
+        DockerEngine.ask("run netops routes", () -> listening.await(Netops.TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+        return command;
     }
 }

@@ -31,9 +31,11 @@ import aeterna.chaos.time.Clock;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A testbed whose nodes are containers. */
 record DockerTestbed(
@@ -110,6 +112,11 @@ record DockerTestbed(
     @Override
     public List<TrackedConnection> connections() {
         return NodeConnections.of(netops);
+    }
+
+    @Override
+    public Subscription watchRoutes(Consumer<Map<String, List<Integer>>> routes) {
+        return NodeConnections.watchRoutes(netops, topology.controlPlane().name(), routes);
     }
 
     @Override
