@@ -4,7 +4,10 @@ import aeterna.chaos.cli.Main;
 import aeterna.chaos.cli.RootCommand;
 import aeterna.chaos.cli.help.ForMaintainers;
 import aeterna.chaos.cli.options.CliContext;
+import aeterna.chaos.format.OptionForm;
+import aeterna.chaos.format.RunOption;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** The commands for users, each with the first line of its help. */
@@ -24,5 +27,17 @@ final class CommandTable {
                         .map(command -> List.of(
                                 "`" + command.name() + "`",
                                 command.usageMessage().description()[0])));
+    }
+
+    /** The options of {@code run} that have a property. */
+    static String properties() {
+        return GeneratedDocsTest.table(
+                List.of("option", "property"),
+                Stream.of(RunOption.values())
+                        .map(RunOption::form)
+                        .filter(form -> !form.property().isEmpty())
+                        .map(form -> List.of(
+                                "`" + form.name() + "`",
+                                "`" + form.property() + (form.kind() == OptionForm.Kind.PAIRS ? ".KEY`" : "`"))));
     }
 }

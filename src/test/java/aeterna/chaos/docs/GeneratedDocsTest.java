@@ -28,6 +28,7 @@ class GeneratedDocsTest {
     private static Map<String, String> tables() throws Exception {
         var tables = new HashMap<String, String>();
         tables.put("commands", CommandTable.markdown());
+        tables.put("properties", CommandTable.properties());
         tables.put("audit-rules", AuditRuleTable.markdown());
         tables.put("promises", PromiseTables.withKey());
         tables.put("other-promises", PromiseTables.withoutKey());

@@ -43,9 +43,10 @@ class MainTest {
 
         @Override
         public void run() {
+            var mode = images.mode();
             switch (outcome) {
                 case "problem" -> throw new Problem("the disk is full", "Free some space.");
-                case "defect" -> throw new IllegalStateException("number " + number + " " + images.mode());
+                case "defect" -> throw new IllegalStateException("number " + number + " " + mode);
                 case "interrupted" -> throw new CancellationException();
                 default -> {}
             }

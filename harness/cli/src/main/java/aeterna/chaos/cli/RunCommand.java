@@ -1,16 +1,17 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.help.OptionGroup;
+import aeterna.chaos.cli.help.GroupedOptions;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExistingClusterOptions;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.Prerequisites;
 import aeterna.chaos.cli.options.ReleaseOptions;
-import aeterna.chaos.cli.options.RunReportOptions;
+import aeterna.chaos.cli.options.RemainingOptions;
+import aeterna.chaos.cli.options.ReportsOption;
 import aeterna.chaos.cli.options.StackOptions;
-import aeterna.chaos.cli.options.TrialOptions;
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.junit.EveryFault;
@@ -18,20 +19,22 @@ import aeterna.chaos.junit.ScenarioRun;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.results.GateResult;
+import aeterna.chaos.session.ReportRequest;
 import aeterna.chaos.session.RunGate;
 import aeterna.chaos.session.RunResult;
 import aeterna.chaos.session.ShardProgress;
 import aeterna.chaos.session.ShardRequest;
 import aeterna.chaos.session.StackRequest;
+import aeterna.chaos.session.TrialRequest;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.RunRequest;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs scenarios or faults. {@code docs/project/architecture.md} follows a run from this command to its report. */
 @Command(
@@ -51,27 +54,7 @@ import picocli.CommandLine.Option;
         does = "Test the upgrade from the branch main, and compare with it",
         with = "--stack stack.yaml --against main")
 @Example(does = "Run the shortest scenarios of the built-in stack", with = "smoke")
-@OptionGroup(
-        title = "What to run",
-        options = "--stack --faults --resume --dry-run",
-        advanced = "--group --experiments --shard")
-@OptionGroup(
-        title = "Trials",
-        options = "--try-fix --seed --trials",
-        advanced = "--trial-budget --repeat-void --heal-after")
-@OptionGroup(title = "Output", options = "--verbose --reports", advanced = "--push-metrics")
-@OptionGroup(
-        title = "Release gate",
-        options = "--gate --against --baseline",
-        advanced = "--no-baseline --against-image --against-values --upgrade --margin --max-slowdown --budget")
-@OptionGroup(title = "Deployment", options = "--image", advanced = "--steady-within --keep")
-@OptionGroup(
-        title = "Testbed",
-        options = "--topology --timers",
-        advanced = "--name --provider --image-source --no-install")
-@OptionGroup(title = "Existing cluster", options = "--context --yes --probe-image", advanced = "--stop-when")
-@OptionGroup(title = "Built-in stack", advanced = "--chart --values --profile --flavor --operator --rate")
-public final class RunCommand implements Callable<Integer> {
+public final class RunCommand implements Callable<Integer>, GroupedOptions {
     private final CliContext cliContext;
 
     @Mixin
@@ -87,10 +70,7 @@ public final class RunCommand implements Callable<Integer> {
     private ExistingClusterOptions context;
 
     @Mixin
-    private TrialOptions trials;
-
-    @Mixin
-    private RunReportOptions report;
+    private ReportsOption reports;
 
     @Mixin
     private Prerequisites prerequisites;
@@ -98,13 +78,25 @@ public final class RunCommand implements Callable<Integer> {
     @Mixin
     private ReleaseOptions release;
 
-    @Option(
-            names = "--dry-run",
-            description = "Print the targets of each fault on the running testbed, without injecting it.")
-    private boolean dryRun;
+    @Mixin
+    private RemainingOptions options;
 
     public RunCommand(CliContext cliContext) {
         this.cliContext = cliContext;
+    }
+
+    @Override
+    public List<OptionSection> sections() {
+        return Stream.of(RunOption.Section.values())
+                .map(section -> new OptionSection(section.title(), names(section, false), names(section, true)))
+                .toList();
+    }
+
+    private static List<String> names(RunOption.Section section, boolean advanced) {
+        return Stream.of(RunOption.values())
+                .filter(option -> option.section() == section && option.form().isAdvanced() == advanced)
+                .map(option -> option.form().name())
+                .toList();
     }
 
     @Override
@@ -178,8 +170,8 @@ public final class RunCommand implements Callable<Integer> {
                 context.applyTo(testbed.request(cliContext, wanted.profile())),
                 testbed.mode(),
                 wanted,
-                trials.request(home, dryRun || context.unconfirmed()),
-                report.request(cliContext),
+                TrialRequest.of(options.values(), home, context.unconfirmed()),
+                ReportRequest.of(reports.or(cliContext.reports()), options.values()),
                 selection.faults(),
                 scenarios.stream().map(one -> DurationText.parse(one.usually())).toList());
         return selection.shard(whole.selectedBy(cliContext.selectionOptions()), scenarios, testbed.harness(cliContext));

@@ -1,5 +1,6 @@
 package aeterna.chaos.junit;
 
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.format.Shell;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -7,10 +8,6 @@ import java.util.stream.Collectors;
 
 /** The command with which a project's build tool runs one of its scenarios. */
 final class BuildCommand {
-    /** The properties that select the stack and the testbed. */
-    private static final Pattern REPEATED = Pattern.compile(
-            "chaos\\.(stack|testbed|topology|timers|provider|images|profile|chart|values|rate|healAfter|(image|flavou?r)\\..+)");
-
     /** Gradle gives each test task a directory with its name. */
     private static final Pattern GRADLE_TASK = Pattern.compile("([^/]+)/work$");
 
@@ -18,11 +15,8 @@ final class BuildCommand {
 
     static String of(String testClass, String method, Properties properties) {
         return selecting(testClass, method, properties)
-                + properties.stringPropertyNames().stream()
-                        .filter(REPEATED.asMatchPredicate())
-                        .filter(name -> !properties.getProperty(name).isEmpty())
-                        .sorted()
-                        .map(name -> " -D" + name + "=" + Shell.quote(properties.getProperty(name)))
+                + RunOptions.of(properties).repeated().stream()
+                        .map(given -> " -D" + given.property() + "=" + Shell.quote(given.value()))
                         .collect(Collectors.joining());
     }
 

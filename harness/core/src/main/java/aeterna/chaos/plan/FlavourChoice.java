@@ -1,10 +1,10 @@
 package aeterna.chaos.plan;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The user's choice of upstream images or substitutes for a stack's components.
@@ -19,11 +19,6 @@ public record FlavourChoice(
         Map<String, String> images,
         Map<String, String> operators,
         Optional<ReleaseChart> chart) {
-    private static final String FLAVOR = "chaos.flavor.";
-    private static final String EARLIER_FLAVOR = "chaos.flavour.";
-    private static final String IMAGE = "chaos.image.";
-    private static final String OPERATOR = "chaos.operator.";
-
     public FlavourChoice {
         flavours = Map.copyOf(flavours);
         images = Map.copyOf(images);
@@ -54,18 +49,9 @@ public record FlavourChoice(
         return both;
     }
 
-    /** Reads the properties {@code chaos.flavor.<component>}, {@code chaos.image.<name>} and {@code chaos.operator.<component>}. */
-    public static FlavourChoice of(Properties properties) {
+    /** What the options choose, without a chart. */
+    public static FlavourChoice of(RunOptions options) {
         return new FlavourChoice(
-                both(under(EARLIER_FLAVOR, properties), under(FLAVOR, properties)),
-                under(IMAGE, properties),
-                under(OPERATOR, properties));
-    }
-
-    /** The properties with that prefix, by the rest of their names. */
-    public static Map<String, String> under(String prefix, Properties properties) {
-        return properties.stringPropertyNames().stream()
-                .filter(name -> name.startsWith(prefix))
-                .collect(Collectors.toMap(name -> name.substring(prefix.length()), properties::getProperty));
+                options.pairs(RunOption.FLAVOR), options.pairs(RunOption.IMAGE), options.pairs(RunOption.OPERATOR));
     }
 }

@@ -1,11 +1,12 @@
 package aeterna.chaos.plan;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.model.Problem;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
@@ -19,14 +20,10 @@ public record ReleaseChart(Path path, List<Path> values) {
         values = List.copyOf(values);
     }
 
-    /**
-     * Combines the options with their properties; empty if neither names a chart.
-     *
-     * @param option null if it is not set
-     */
-    public static Optional<ReleaseChart> of(String option, List<String> valuesOptions, Properties properties) {
-        var chart = option == null ? properties.getProperty("chaos.chart") : option;
-        var values = files(valuesOptions, properties.getProperty("chaos.values"));
+    /** Empty if the options name no chart. */
+    public static Optional<ReleaseChart> of(RunOptions options) {
+        var chart = options.given(RunOption.CHART).orElse(null);
+        var values = files(options.list(RunOption.VALUES));
         if (chart == null) {
             if (!values.isEmpty()) {
                 throw new Problem("--values needs --chart", "Add --chart PATH (Maven: -Dchaos.chart).");
@@ -42,13 +39,9 @@ public record ReleaseChart(Path path, List<Path> values) {
         return Optional.of(new ReleaseChart(Path.of(chart), values));
     }
 
-    /**
-     * The values files that a repeated option names, or else its property. Commas separate files, as in Helm.
-     *
-     * @param property null if it is not set
-     */
-    public static List<Path> files(List<String> options, String property) {
-        return (options.isEmpty() ? Stream.ofNullable(property) : options.stream())
+    /** The values files that a repeated option names. Commas separate files, as in Helm. */
+    public static List<Path> files(List<String> given) {
+        return given.stream()
                 .flatMap(names -> Stream.of(names.split(",", -1)))
                 .map(ReleaseChart::existing)
                 .toList();

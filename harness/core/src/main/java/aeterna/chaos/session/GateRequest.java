@@ -1,5 +1,7 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.SlowdownTolerance;
@@ -9,7 +11,6 @@ import aeterna.chaos.report.RunDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Properties;
 
 /**
  * The options of the gate, from the command line or from properties. A file or a tolerance demands a baseline that matches the run.
@@ -23,14 +24,15 @@ public record GateRequest(Optional<Path> baseline, SlowdownTolerance tolerance, 
         return Home.ofResults(home).resolve("reports/baseline.json");
     }
 
-    /** The value of a property such as {@code chaos.gate}. A typo is refused, because it would switch the gate off. */
-    public static boolean switchedOn(Properties properties, String name) {
-        var value = properties.getProperty(name, "false");
-        return switch (value) {
-            case "", "true" -> true;
-            case "false" -> false;
-            default -> throw new Problem("invalid value '" + value + "' of " + name, "Specify true or false.");
-        };
+    public static GateRequest of(RunOptions options) {
+        return new GateRequest(
+                namedBaseline(options),
+                SlowdownTolerance.parse(options.text(RunOption.MARGIN), options.text(RunOption.MAX_SLOWDOWN)),
+                options.isOn(RunOption.NO_BASELINE));
+    }
+
+    public static Optional<Path> namedBaseline(RunOptions options) {
+        return options.given(RunOption.BASELINE).filter(name -> !name.isEmpty()).map(Path::of);
     }
 
     /** Whether any option is set, which implies the gate. */

@@ -1,13 +1,13 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.plan.ReleaseChart;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -19,8 +19,6 @@ import java.util.stream.Stream;
  * @param values the values files of its chart; empty for the release's
  */
 public record ReferenceRequest(String source, Map<String, String> images, List<Path> values, UpgradeMode upgrade) {
-    private static final String IMAGE = "chaos.againstImage.";
-
     public ReferenceRequest {
         images = Map.copyOf(images);
         values = List.copyOf(values);
@@ -44,24 +42,12 @@ public record ReferenceRequest(String source, Map<String, String> images, List<P
                 .toList();
     }
 
-    /**
-     * Combines the options with their properties; empty if neither names a reference.
-     *
-     * @param option null if it is not set, as is {@code upgradeOption}
-     */
-    public static Optional<ReferenceRequest> of(
-            String option,
-            Map<String, String> imageOptions,
-            List<String> valuesOptions,
-            String upgradeOption,
-            Properties properties) {
-        var upgrade = Optional.ofNullable(
-                        upgradeOption == null ? properties.getProperty("chaos.upgrade") : upgradeOption)
-                .map(UpgradeMode::parse);
-        var source = option == null ? properties.getProperty("chaos.against") : option;
-        var images = new TreeMap<>(FlavourChoice.under(IMAGE, properties));
-        images.putAll(imageOptions);
-        var values = ReleaseChart.files(valuesOptions, properties.getProperty("chaos.againstValues"));
+    /** Empty if the options name no reference. */
+    static Optional<ReferenceRequest> of(RunOptions options) {
+        var upgrade = options.given(RunOption.UPGRADE).map(UpgradeMode::parse);
+        var source = options.given(RunOption.AGAINST).orElse(null);
+        var images = options.pairs(RunOption.AGAINST_IMAGE);
+        var values = ReleaseChart.files(options.list(RunOption.AGAINST_VALUES));
         if (source == null && !values.isEmpty()) {
             throw new Problem("--against-values needs --against", "Add --against CHART (Maven: -Dchaos.against).");
         }

@@ -1,5 +1,7 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.report.Reports;
 import aeterna.chaos.report.RunDirectory;
 import java.nio.file.Path;
@@ -30,12 +32,14 @@ public record ReportRequest(
                 false);
     }
 
-    public ReportRequest withVerbose(boolean on) {
-        return new ReportRequest(reports, into, pushMetrics, on);
+    public static ReportRequest of(Reports reports, RunOptions options) {
+        var quiet = of(reports, options.text(RunOption.RESUME), options.text(RunOption.PUSH_METRICS));
+        return new ReportRequest(reports, quiet.into, quiet.pushMetrics, options.isOn(RunOption.VERBOSE));
     }
 
     /** The directory of all runs: {@code reports/}, or the value of {@code -Dchaos.reports}. */
     public static Reports reports(Path home, Properties properties) {
-        return new Reports(Home.ofResults(home).resolve(properties.getProperty("chaos.reports", "reports")));
+        return new Reports(Home.ofResults(home)
+                .resolve(RunOptions.of(properties).given(RunOption.REPORTS).orElse("reports")));
     }
 }

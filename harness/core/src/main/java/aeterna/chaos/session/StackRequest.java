@@ -1,5 +1,6 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.FlavourChoice;
@@ -94,5 +95,5 @@ public record StackRequest(
     }
 
     /** The default time that a stack may take to become steady: several times the usual time. */
-    public static final String STEADY_WITHIN = "6m";
+    public static final String STEADY_WITHIN = RunOption.STEADY_WITHIN.form().usual();
 }

@@ -3,6 +3,8 @@ package aeterna.chaos.session;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.k3s.K3s;
 import aeterna.chaos.format.Nearest;
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.plan.BuiltInStack;
@@ -19,7 +21,7 @@ import java.util.function.Consumer;
 
 /** The default name, topology, node timers and provider of a testbed. */
 public final class TestbedDefaults {
-    public static final String NAME = "aeterna-chaos";
+    public static final String NAME = RunOption.NAME.form().usual();
 
     /** The topology's name: a file of {@code kind-config/} without its ending. */
     public static final String TOPOLOGY = "three-zones";
@@ -82,5 +84,17 @@ public final class TestbedDefaults {
                 new NodeTimersFile(folder.resolve("node-timers.yaml"))
                         .read(timers.isEmpty() ? wanted.getOrDefault("timers", TIMERS) : timers),
                 provider(AUTO));
+    }
+
+    /** The testbed that the options select. */
+    public static TestbedRequest request(Path home, Profile profile, RunOptions options, Consumer<String> say) {
+        return request(
+                        home,
+                        profile,
+                        options.text(RunOption.NAME),
+                        options.text(RunOption.TOPOLOGY),
+                        options.text(RunOption.TIMERS),
+                        say)
+                .by(provider(options.text(RunOption.PROVIDER)));
     }
 }

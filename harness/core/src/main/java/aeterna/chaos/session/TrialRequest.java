@@ -1,5 +1,7 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.model.ExperimentConditions;
@@ -10,6 +12,7 @@ import aeterna.chaos.rounds.RoundRules;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.time.DurationText;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -28,10 +31,8 @@ import java.util.function.Predicate;
  * @param dryRun true to print the targets without injecting any fault
  * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
  * @param gate the rules of the gate; empty if the run is not gated
- * @param runBudget the time for a whole gated run; empty for no limit
  * @param against the version that a gated run also measures
- * @param tryFix whether each BROKEN experiment is repeated with the patches of its fix
- * @param rate the clients' request rates, in percent of those that the scenarios declare; empty to fit them to the host
+ * @param options the other settings
  */
 public record TrialRequest(
         OptionalLong seed,
@@ -41,10 +42,8 @@ public record TrialRequest(
         boolean dryRun,
         Optional<Duration> budget,
         Optional<GatePolicy> gate,
-        Optional<Duration> runBudget,
         Optional<ReferenceRequest> against,
-        boolean tryFix,
-        OptionalInt rate) {
+        RunOptions options) {
     private static final String AUTO = "auto";
 
     /** Enough for 30 trials of an experiment that takes 90 s. */
@@ -70,24 +69,45 @@ public record TrialRequest(
             boolean dryRun,
             Optional<Duration> budget,
             Optional<GatePolicy> gate) {
-        this(
-                seed,
-                number,
-                repeatVoid,
-                healAfter,
-                dryRun,
-                budget,
-                gate,
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                OptionalInt.empty());
+        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, Optional.empty(), RunOptions.none());
     }
 
     /** A fixed number of trials, without a gate. */
     public TrialRequest(
             OptionalLong seed, int number, boolean repeatVoid, Optional<Duration> healAfter, boolean dryRun) {
         this(seed, number, repeatVoid, healAfter, dryRun, Optional.empty(), Optional.empty());
+    }
+
+    /** @param dryRun whether something else than its option makes it a dry run */
+    public static TrialRequest of(RunOptions options, Path home, boolean dryRun) {
+        var reference = ReferenceRequest.of(options);
+        var gate = GateRequest.of(options)
+                .policyIf(options.isOn(RunOption.GATE) || runBudget(options).isPresent(), reference, home);
+        var trials = options.given(RunOption.TRIALS).orElse(gate.isPresent() ? AUTO : "1");
+        return new TrialRequest(
+                seed(options.text(RunOption.SEED)),
+                number(trials),
+                options.isOn(RunOption.REPEAT_VOID),
+                healAfter(options.text(RunOption.HEAL_AFTER)),
+                options.isOn(RunOption.DRY_RUN) || dryRun,
+                budget(trials, options.text(RunOption.TRIAL_BUDGET)),
+                gate,
+                reference,
+                options);
+    }
+
+    /** The time for a whole gated run; empty for no limit. */
+    public Optional<Duration> runBudget() {
+        return runBudget(options);
+    }
+
+    private static Optional<Duration> runBudget(RunOptions options) {
+        return options.given(RunOption.BUDGET).map(DurationText::parse);
+    }
+
+    /** Whether each BROKEN experiment is repeated with the patches of its fix. */
+    public boolean tryFix() {
+        return options.isOn(RunOption.TRY_FIX);
     }
 
     /** Parses a seed; empty for an empty string. */
@@ -100,14 +120,6 @@ public record TrialRequest(
                     "Copy the seed from a report, or omit it.",
                     notANumber);
         }
-    }
-
-    /** The given text of the trials, or else the default: a gate chooses its own number. */
-    public static String trialsOrDefault(String text, boolean gated) {
-        if (text != null) {
-            return text;
-        }
-        return gated ? AUTO : "1";
     }
 
     /** The number of trials in a text; 1 for {@code auto}, which is the least that it runs. */
@@ -140,7 +152,7 @@ public record TrialRequest(
     }
 
     public RoundRules roundRules() {
-        return new RoundRules(gate.orElseThrow(), number, budget, runBudget, repeatVoid);
+        return new RoundRules(gate.orElseThrow(), number, budget, runBudget(), repeatVoid);
     }
 
     /** The trials that an experiment still needs after those earlier attempts. */
@@ -164,8 +176,12 @@ public record TrialRequest(
         return given;
     }
 
-    /** Parses {@code --rate}. The percent sign is required, because a plain number could mean requests per second. */
-    public static OptionalInt rate(String text) {
+    /**
+     * The clients' request rates, in percent of those that the scenarios declare; empty to fit them to the host. The percent sign is
+     * required, because a plain number could mean requests per second.
+     */
+    public OptionalInt rate() {
+        var text = options.text(RunOption.RATE);
         if (text.isEmpty()) {
             return OptionalInt.empty();
         }
@@ -177,7 +193,7 @@ public record TrialRequest(
 
     /** The request rates before any are fitted to the host. */
     public int ratePercent() {
-        return rate.orElse(ExperimentConditions.FULL_RATE);
+        return rate().orElse(ExperimentConditions.FULL_RATE);
     }
 
     /** The experiment with this run's request rates and fault duration. */

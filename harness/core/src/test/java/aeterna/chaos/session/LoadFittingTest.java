@@ -8,6 +8,8 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fault.Together;
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.model.Expectation;
@@ -33,9 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,7 +54,7 @@ class LoadFittingTest {
     private Rig rig;
     private final List<History> release = new ArrayList<>();
     private final List<History> reference = new ArrayList<>();
-    private OptionalInt rate = OptionalInt.empty();
+    private RunOptions options = RunOptions.none();
     private Optional<GatePolicy> gate = Optional.empty();
     private Optional<ReferenceRequest> against = Optional.empty();
     private int running;
@@ -70,17 +70,7 @@ class LoadFittingTest {
 
     private LoadLevel next(String scenario, StackVersion version) {
         var trials = new TrialRequest(
-                OptionalLong.empty(),
-                2,
-                false,
-                Optional.empty(),
-                false,
-                Optional.empty(),
-                gate,
-                Optional.empty(),
-                against,
-                false,
-                rate);
+                OptionalLong.empty(), 2, false, Optional.empty(), false, Optional.empty(), gate, against, options);
         return new LoadPlanner(trials, of -> of == StackVersion.RELEASE ? release : reference)
                 .next(
                         rig.experiment().inject(rig.fault),
@@ -225,7 +215,7 @@ class LoadFittingTest {
 
     @Test
     void theUsersRateIsKeptEvenIfItIsTheDefault() {
-        rate = TrialRequest.rate("100%");
+        options = options.with(RunOption.RATE, "100%");
         assertThat(run(3, same -> same).history().metShortageWith(ShortageResponse.PROCEED))
                 .isTrue();
         assertThat(rates()).isEqualTo("100");
@@ -276,7 +266,7 @@ class LoadFittingTest {
 
     @Test
     void onlyTheReferenceLowersTheRateOfAComparison() {
-        against = ReferenceRequest.of("main", Map.of(), List.of(), null, new Properties());
+        against = Optional.of(new ReferenceRequest("main", Map.of(), List.of()));
         rig.repetition = Repetition.of(1, true);
         assertThat(run(5, same -> same).verdict()).isEqualTo(Verdict.VOID);
         assertThat(rates()).isEqualTo("100");

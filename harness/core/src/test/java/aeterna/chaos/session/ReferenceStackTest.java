@@ -3,6 +3,8 @@ package aeterna.chaos.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.StackContents;
@@ -19,9 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,10 +98,8 @@ class ReferenceStackTest {
                         false,
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.empty(),
                         Optional.of(new ReferenceRequest(source, images, List.of())),
-                        false,
-                        OptionalInt.empty()),
+                        RunOptions.none()),
                 ReportRequest.of(new Reports(cache), "", ""),
                 List.of(),
                 List.of());
@@ -170,9 +168,9 @@ class ReferenceStackTest {
     @Test
     void anImageThatReplacesNothingIsRefused() {
         assertThatThrownBy(() -> read("HEAD", Map.of("nginx:1", "web:1"))).hasMessageContaining("no image 'nginx:1'");
-        assertThatThrownBy(() -> ReferenceRequest.of(null, Map.of("nginx", "web:1"), List.of(), null, new Properties()))
+        assertThatThrownBy(() -> ReferenceRequest.of(RunOptions.none().with(RunOption.AGAINST_IMAGE, "nginx=web:1")))
                 .hasMessage("--against-image needs --against");
-        assertThatThrownBy(() -> ReferenceRequest.of("", Map.of(), List.of(), null, new Properties()))
+        assertThatThrownBy(() -> ReferenceRequest.of(RunOptions.none().with(RunOption.AGAINST, "")))
                 .hasMessage("--against is empty");
     }
 }

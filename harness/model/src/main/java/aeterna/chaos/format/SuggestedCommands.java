@@ -1,7 +1,9 @@
 package aeterna.chaos.format;
 
+import aeterna.chaos.format.OptionForm.Repeated;
 import aeterna.chaos.model.Setting;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,13 +28,10 @@ public record SuggestedCommands(String launcher, List<String> options) {
     /** The launcher's own option, which it does not pass on. */
     private static final String EXTENSION = "--extension";
 
-    private static final String DEPLOYMENT =
-            "--name --stack --chart --values --profile --topology --timers --provider --image-source --images --image --flavor --flavour";
-
     /** By command: the options that it takes over. */
     public static final Map<String, List<String>> TAKEN = Map.ofEntries(
-            takes("up", DEPLOYMENT + " --extension"),
-            takes("run", DEPLOYMENT + " --context --heal-after --rate --extension"),
+            takes("up", repeatedIn(Repeated.UP_AND_RUN) + " --extension"),
+            takes("run", repeatedIn(Repeated.UP_AND_RUN) + " " + repeatedIn(Repeated.RUN) + " --extension"),
             takes("down", "--name"),
             takes("status", "--name --stack --extension"),
             takes("heal", "--name --context --extension"),
@@ -68,6 +67,16 @@ public record SuggestedCommands(String launcher, List<String> options) {
                 .toList();
     }
 
+    /** The testbed's name comes first. */
+    private static String repeatedIn(Repeated commands) {
+        return Stream.of(RunOption.values())
+                .sorted(Comparator.comparing(option -> option != RunOption.NAME))
+                .map(RunOption::form)
+                .filter(form -> form.repeated() == commands)
+                .flatMap(form -> form.names().stream())
+                .collect(Collectors.joining(" "));
+    }
+
     private static Map.Entry<String, List<String>> takes(String command, String options) {
         return Map.entry(command, List.of(options.split(" ", -1)));
     }
@@ -100,19 +109,13 @@ public record SuggestedCommands(String launcher, List<String> options) {
      * @param commandOptions the {@link #selecting} options of its command line
      */
     public static SuggestedCommands ofProcess(List<String> commandOptions) {
-        var options = new ArrayList<>(commandOptions);
-        for (var option : List.of("--name", "--stack", "--chart", "--values", "--rate", "--topology", "--timers")) {
-            var value = System.getProperty("chaos." + (option.equals("--name") ? "testbed" : option.substring(2)), "");
-            if (options.stream().noneMatch(given -> given.startsWith(option + "="))) {
-                options.add(option + "=" + value);
+        var options = new ArrayList<String>();
+        for (var given : RunOptions.of(System.getProperties()).repeated()) {
+            if (commandOptions.stream().noneMatch(typed -> typed.startsWith(given.option() + "="))) {
+                options.add(given.option() + "=" + given.value());
             }
         }
-        var image = "chaos.image.";
-        System.getProperties().stringPropertyNames().stream()
-                .filter(name -> name.startsWith(image))
-                .sorted()
-                .forEach(name ->
-                        options.add(0, "--image=" + name.substring(image.length()) + "=" + System.getProperty(name)));
+        options.addAll(commandOptions);
         for (var jar : System.getProperty("aeterna.chaos.extensions", "").split(":", -1)) {
             options.add(EXTENSION + "=" + jar);
         }

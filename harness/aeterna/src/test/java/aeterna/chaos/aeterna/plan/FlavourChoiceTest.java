@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.image.Recipes;
@@ -185,8 +186,8 @@ class FlavourChoiceTest {
         var properties = new Properties();
         properties.setProperty(property, value);
 
-        assertThatThrownBy(
-                        () -> FlavourResolver.of(FlavourChoice.of(properties)).check(UPSTREAM))
+        assertThatThrownBy(() -> FlavourResolver.of(FlavourChoice.of(RunOptions.of(properties)))
+                        .check(UPSTREAM))
                 .isInstanceOf(Problem.class)
                 .hasMessage(message);
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.aeterna.StackImages;
 import aeterna.chaos.aeterna.deploy.AeternaRelease;
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Verdict;
@@ -21,7 +23,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,9 +131,9 @@ class ReleasePlanTest {
 
     @Test
     void anEmptyOptionDoesNotSelectTheSubstitute() {
-        assertThatThrownBy(() -> ReleaseChart.of("", List.of(), new Properties()))
+        assertThatThrownBy(() -> ReleaseChart.of(RunOptions.none().with(RunOption.CHART, "")))
                 .hasMessage("the chart '' does not exist");
-        assertThatThrownBy(() -> ReleaseChart.of(null, List.of("pom.xml"), new Properties()))
+        assertThatThrownBy(() -> ReleaseChart.of(RunOptions.none().with(RunOption.VALUES, "pom.xml")))
                 .hasMessage("--values needs --chart");
     }
 }

@@ -8,6 +8,7 @@ import aeterna.chaos.audit.input.LiveNamespace;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ProfileOption;
 import aeterna.chaos.cli.options.RemoteChartOptions;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Issue;
 import aeterna.chaos.model.Topology;
@@ -173,7 +174,9 @@ final class AuditSource {
                 cliContext.programs(),
                 cliContext.environment());
         var manifests = new AeternaPlan(
-                        harness.planContext(), FlavourChoice.of(System.getProperties()), Optional.empty())
+                        harness.planContext(),
+                        FlavourChoice.of(RunOptions.of(System.getProperties())),
+                        Optional.empty())
                 .manifests(configured);
         var known = configured.expected().on(where);
         return new Subject(

@@ -1,5 +1,6 @@
 package aeterna.chaos.cli.help;
 
+import aeterna.chaos.cli.help.GroupedOptions.OptionSection;
 import aeterna.chaos.format.TextLayout;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
@@ -71,11 +72,14 @@ public final class HelpLayout {
     }
 
     private static String options(Help help, boolean full) {
-        var groups = declared(help, OptionGroup.class);
+        var groups = groups(help);
         var others = new ArrayList<>(help.commandSpec().options());
         var text = new StringBuilder();
         for (var group : groups) {
-            var all = named(help, group.options() + " " + group.advanced());
+            var all = named(
+                    help,
+                    Stream.concat(group.options().stream(), group.advanced().stream())
+                            .toList());
             others.removeAll(all);
             text.append(section(group.title(), table(help, full ? all : named(help, group.options()))));
         }
@@ -84,7 +88,7 @@ public final class HelpLayout {
     }
 
     private static String advancedOptions(Help help) {
-        var names = declared(help, OptionGroup.class).stream()
+        var names = groups(help).stream()
                 .flatMap(group -> named(help, group.advanced()).stream())
                 .map(OptionSpec::longestName)
                 .collect(Collectors.joining(", "));
@@ -100,8 +104,20 @@ public final class HelpLayout {
                 lines.map("  %s%n"::formatted).collect(Collectors.joining()));
     }
 
-    private static List<OptionSpec> named(Help help, String names) {
-        return Stream.of(StringUtils.split(names))
+    private static List<OptionSection> groups(Help help) {
+        if (help.commandSpec().userObject() instanceof GroupedOptions command) {
+            return command.sections();
+        }
+        return declared(help, OptionGroup.class).stream()
+                .map(group -> new OptionSection(
+                        group.title(),
+                        List.of(StringUtils.split(group.options())),
+                        List.of(StringUtils.split(group.advanced()))))
+                .toList();
+    }
+
+    private static List<OptionSpec> named(Help help, List<String> names) {
+        return names.stream()
                 .map(name -> Objects.requireNonNull(help.commandSpec().findOption(name), name))
                 .toList();
     }

@@ -1,5 +1,6 @@
 package aeterna.chaos.cli.options;
 
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.session.CustomRequest;
 import aeterna.chaos.session.ExistingCluster;
@@ -7,25 +8,19 @@ import aeterna.chaos.stackfile.StackFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Option;
 
 /** Selects an existing cluster instead of a testbed; used as a picocli mixin. */
-public final class ContextOption {
-    private static final String MANUAL = " (docs/guides/existing-clusters.md).";
-
-    /** Has no default and no property, so that a cluster is never selected by accident. */
-    @Option(
-            names = "--context",
-            paramLabel = "NAME",
-            description = "Use the existing cluster of this kubeconfig context instead of a testbed" + MANUAL)
-    private String context;
+public final class ContextOption extends DeclaredOptions {
+    public ContextOption() {
+        super(RunOption.CONTEXT);
+    }
 
     public boolean isGiven() {
-        return context != null;
+        return values().given(RunOption.CONTEXT).isPresent();
     }
 
     String name() {
-        return context;
+        return values().text(RunOption.CONTEXT);
     }
 
     /** The selected cluster. Throws a {@link Problem} without {@code --context}. */
@@ -35,7 +30,7 @@ public final class ContextOption {
                     "no cluster was specified",
                     "Specify --context NAME. `kubectl config get-contexts` lists the contexts.");
         }
-        return new ExistingCluster(context, cliContext.environment(), cliContext.clock());
+        return new ExistingCluster(name(), cliContext.environment(), cliContext.clock());
     }
 
     /**
@@ -45,12 +40,12 @@ public final class ContextOption {
      */
     public CustomRequest stack(Optional<Path> file, List<String> faults) {
         return new CustomRequest(StackFile.read(file.orElseThrow(ContextOption::noStack)), faults)
-                .in(new CustomRequest.ClusterRequest(context, ""));
+                .in(new CustomRequest.ClusterRequest(name(), ""));
     }
 
     public static Problem noStack() {
         return new Problem(
                 "no stack file was specified",
-                "Specify --stack FILE. The file defines the target namespace and the clients" + MANUAL);
+                "Specify --stack FILE. The file defines the target namespace and the clients (docs/guides/existing-clusters.md).");
     }
 }

@@ -1,29 +1,25 @@
 package aeterna.chaos.cli.options;
 
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.session.StackRequest;
 import aeterna.chaos.stackfile.ExperimentsFile;
 import aeterna.chaos.stackfile.StackFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine.Option;
 
 /** Selects a custom stack; used as a picocli mixin. */
-public final class CustomStackOption {
-    @Option(
-            names = "--stack",
-            paramLabel = "FILE",
-            defaultValue = "${sys:chaos.stack:-}",
-            description = "Use the custom stack that this file describes instead of the built-in stack"
-                    + " (docs/guides/your-application.md).")
-    private String file;
+public final class CustomStackOption extends DeclaredOptions {
+    public CustomStackOption() {
+        super(RunOption.STACK);
+    }
 
     public boolean isGiven() {
-        return !file.isBlank();
+        return file().isPresent();
     }
 
     public Optional<Path> file() {
-        return isGiven() ? Optional.of(Path.of(file)) : Optional.empty();
+        return values().given(RunOption.STACK).filter(name -> !name.isBlank()).map(Path::of);
     }
 
     /**

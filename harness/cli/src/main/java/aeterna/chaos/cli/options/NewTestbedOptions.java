@@ -3,6 +3,7 @@ package aeterna.chaos.cli.options;
 import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.aeterna.plan.FlavourResolver;
 import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.session.Harness;
@@ -15,82 +16,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** The options for creating a testbed; used as a picocli mixin. */
-public final class NewTestbedOptions {
+public final class NewTestbedOptions extends DeclaredOptions {
     @Mixin
     private TestbedOptions testbed;
 
     @Mixin
     private ImageOptions images;
 
-    @Option(
-            names = "--topology",
-            paramLabel = "NAME|FILE",
-            defaultValue = "${sys:chaos.topology:-}",
-            description =
-                    "The testbed's zones and nodes: a name in kind-config/, or a kind configuration file (default: from"
-                            + " the profile, otherwise " + TestbedDefaults.TOPOLOGY + ").")
-    private String topology;
-
-    @Option(
-            names = "--timers",
-            paramLabel = "NAME",
-            defaultValue = "${sys:chaos.timers:-}",
-            description =
-                    "Node failure detection timers from kind-config/node-timers.yaml: stock (Kubernetes defaults) or tuned"
-                            + " (default: nodeTimers in the stack file, or from the profile, otherwise "
-                            + TestbedDefaults.TIMERS + ").")
-    private String timers;
-
-    @Option(
-            names = "--provider",
-            paramLabel = "NAME",
-            defaultValue = "${sys:chaos.provider:-" + TestbedDefaults.AUTO + "}",
-            description = "The Kubernetes distribution: k3s, kind, or auto for k3s (default: ${DEFAULT-VALUE}).")
-    private String provider;
-
-    @Option(
-            names = "--flavor",
-            paramLabel = "COMPONENT=FLAVOR",
-            description =
-                    "The source of a component's images: real (upstream image), offline (locally built image or substitute)"
-                            + " or auto. See ./chaos list flavors.")
-    private Map<String, String> flavours = Map.of();
-
-    @Option(names = "--flavour", paramLabel = "COMPONENT=FLAVOUR", hidden = true)
-    private Map<String, String> releasedSpelling = Map.of();
-
-    @Option(
-            names = "--image",
-            paramLabel = "NAME=REFERENCE",
-            description = "Replace a pinned upstream image, or the image NAME in the manifests of a custom stack.")
-    private Map<String, String> upstreamImages = Map.of();
-
-    @Option(
-            names = "--operator",
-            paramLabel = "COMPONENT=SOURCE",
-            description = "The URL or file of an upstream operator's manifest.")
-    private Map<String, String> operators = Map.of();
+    public NewTestbedOptions() {
+        super(
+                RunOption.TOPOLOGY,
+                RunOption.TIMERS,
+                RunOption.PROVIDER,
+                RunOption.FLAVOR,
+                RunOption.IMAGE,
+                RunOption.OPERATOR);
+    }
 
     /** Where images come from. */
     public ImageMode mode() {
         return images.mode();
     }
 
-    /** The replacements for the stack's images. Options override system properties. */
+    /** The replacements for the stack's images. */
     Map<String, String> namedImages() {
-        return FlavourChoice.of(System.getProperties())
-                .with(new FlavourChoice(Map.of(), upstreamImages, Map.of()))
-                .images();
+        return values().pairs(RunOption.IMAGE);
     }
 
-    /** The flavours of the components. Options override system properties, and {@code --flavor} overrides {@code --flavour}. */
+    /** The flavours of the components. */
     public FlavourChoice flavours(Path home) {
-        var choice = FlavourChoice.of(System.getProperties())
-                .with(new FlavourChoice(releasedSpelling, Map.of(), Map.of()))
-                .with(new FlavourChoice(flavours, upstreamImages, operators));
+        var choice = FlavourChoice.of(values());
         FlavourResolver.of(choice).check(RealFlavours.read(home.resolve("stack")));
         return choice;
     }
@@ -101,6 +58,8 @@ public final class NewTestbedOptions {
      * @param what the option that selects the stack
      */
     public List<String> again(Path launcher, TestbedRequest request, String what) {
+        var topology = values().text(RunOption.TOPOLOGY);
+        var timers = values().text(RunOption.TIMERS);
         return Stream.of(
                         launcher.toString(),
                         "up",
@@ -120,9 +79,7 @@ public final class NewTestbedOptions {
      * @param profile supplies the defaults
      */
     public TestbedRequest request(CliContext cliContext, Profile profile) {
-        return TestbedDefaults.request(
-                        cliContext.home(), profile, testbed.name(), topology, timers, cliContext.out()::println)
-                .by(TestbedDefaults.provider(provider));
+        return TestbedDefaults.request(cliContext.home(), profile, values(), cliContext.out()::println);
     }
 
     public Harness harness(CliContext cliContext) {

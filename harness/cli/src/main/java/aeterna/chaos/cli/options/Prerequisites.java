@@ -4,6 +4,7 @@ import aeterna.chaos.doctor.Diagnosis;
 import aeterna.chaos.doctor.Doctor;
 import aeterna.chaos.doctor.Host;
 import aeterna.chaos.doctor.Installer;
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.PortMapping;
@@ -13,17 +14,19 @@ import aeterna.chaos.topology.TopologyFile;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import picocli.CommandLine.Option;
 
 /** Checks and installs the prerequisites of a testbed; used as a picocli mixin. */
-public final class Prerequisites {
-    @Option(names = "--no-install", description = "Do not install missing packages, or start Docker.")
-    private boolean noInstall;
+public final class Prerequisites extends DeclaredOptions {
+    public Prerequisites() {
+        super(RunOption.NO_INSTALL);
+    }
 
     /** Installs missing tools if that is allowed. Otherwise the command that needs a tool reports it. */
     public void complete(CliContext cliContext) {
         var host = cliContext.host();
-        if (!noInstall && host.mayInstall() && !doctor(cliContext, host).seesTools()) {
+        if (!values().isOn(RunOption.NO_INSTALL)
+                && host.mayInstall()
+                && !doctor(cliContext, host).seesTools()) {
             cured(cliContext);
         }
     }
@@ -34,7 +37,7 @@ public final class Prerequisites {
         var doctor = doctor(cliContext, host);
         var diagnoses = doctor.examine();
         var installer = new Installer(host, toolchain(cliContext), cliContext.home(), cliContext.clock());
-        var fixes = noInstall ? List.<Diagnosis.AutoFix>of() : installer.fixes(diagnoses);
+        var fixes = values().isOn(RunOption.NO_INSTALL) ? List.<Diagnosis.AutoFix>of() : installer.fixes(diagnoses);
         if (fixes.isEmpty()) {
             return diagnoses;
         }

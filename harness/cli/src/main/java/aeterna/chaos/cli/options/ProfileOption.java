@@ -1,25 +1,20 @@
 package aeterna.chaos.cli.options;
 
-import aeterna.chaos.aeterna.plan.AeternaPlan;
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.stack.Profile;
 import java.nio.file.Path;
-import picocli.CommandLine.Option;
 
 /** How the stack is configured; used as a picocli mixin. */
-public final class ProfileOption {
-    @Option(
-            names = "--profile",
-            paramLabel = "NAME",
-            defaultValue = "${sys:chaos.profile:-" + AeternaPlan.PROFILE + "}",
-            description =
-                    "The configuration of the built-in stack: a file in stack/profiles/ (default: ${DEFAULT-VALUE}).")
-    private String name;
+public final class ProfileOption extends DeclaredOptions {
+    public ProfileOption() {
+        super(RunOption.PROFILE);
+    }
 
     String name() {
-        return name;
+        return values().text(RunOption.PROFILE);
     }
 
     public Profile read(Path home) {
-        return Profile.read(home.resolve("stack"), name);
+        return Profile.read(home.resolve("stack"), name());
     }
 }

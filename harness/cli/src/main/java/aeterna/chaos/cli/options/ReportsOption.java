@@ -1,20 +1,19 @@
 package aeterna.chaos.cli.options;
 
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.report.Reports;
 import java.nio.file.Path;
-import picocli.CommandLine.Option;
 
 /** Where the reports of runs are; used as a picocli mixin. */
-public final class ReportsOption {
-    @Option(
-            names = "--reports",
-            paramLabel = "DIR",
-            description =
-                    "The directory that contains the runs (default: reports/ in the checkout, or in the current directory"
-                            + " outside a checkout).")
-    private Path folder;
+public final class ReportsOption extends DeclaredOptions {
+    public ReportsOption() {
+        super(RunOption.REPORTS);
+    }
 
     public Reports or(Reports usual) {
-        return folder == null ? usual : new Reports(folder.toAbsolutePath());
+        // The property is relative to the project, so the usual directory has it already.
+        return values().commandLine().containsKey(RunOption.REPORTS)
+                ? new Reports(Path.of(values().text(RunOption.REPORTS)).toAbsolutePath())
+                : usual;
     }
 }

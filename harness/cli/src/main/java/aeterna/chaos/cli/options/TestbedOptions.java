@@ -2,27 +2,23 @@ package aeterna.chaos.cli.options;
 
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.format.RunOption;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.session.Harness;
-import aeterna.chaos.session.TestbedDefaults;
-import picocli.CommandLine.Option;
 
 /** Selects an existing testbed; used as a picocli mixin. */
-public final class TestbedOptions {
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            defaultValue = "${sys:chaos.testbed:-" + TestbedDefaults.NAME + "}",
-            description = "The testbed's name (default: ${DEFAULT-VALUE}).")
-    private String name;
+public final class TestbedOptions extends DeclaredOptions {
+    public TestbedOptions() {
+        super(RunOption.NAME);
+    }
 
     public String name() {
-        return name;
+        return values().text(RunOption.NAME);
     }
 
     /** A harness that neither builds images nor creates a testbed. */
     public Harness harness(CliContext cliContext) {
-        return new Harness(cliContext.home(), name, cliContext.programs(), cliContext.environment());
+        return new Harness(cliContext.home(), name(), cliContext.programs(), cliContext.environment());
     }
 
     /** Finds and removes testbeds. */
@@ -32,7 +28,7 @@ public final class TestbedOptions {
 
     /** The testbed, which must exist. */
     public Testbed testbed(Provider finder) {
-        return finder.find(name)
-                .orElseThrow(() -> new Problem("there is no testbed " + name, "Create it with `./chaos up`."));
+        return finder.find(name())
+                .orElseThrow(() -> new Problem("there is no testbed " + name(), "Create it with `./chaos up`."));
     }
 }

@@ -1,15 +1,14 @@
 package aeterna.chaos.cli.options;
 
-import picocli.CommandLine.Option;
+import aeterna.chaos.format.RunOption;
 
 /** The option for more output; used as a picocli mixin. */
-public final class VerboseOption {
-    @Option(
-            names = "--verbose",
-            description = "Also print every remark and condition, the requirements, and where the time went.")
-    private boolean verbose;
+public final class VerboseOption extends DeclaredOptions {
+    public VerboseOption() {
+        super(RunOption.VERBOSE);
+    }
 
     public boolean isOn() {
-        return verbose || Boolean.getBoolean("chaos.verbose");
+        return values().isOn(RunOption.VERBOSE);
     }
 }
