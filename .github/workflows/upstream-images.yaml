@@ -1,4 +1,4 @@
-# Runs the README's first command and the smoke group on upstream's images. With --image-source real, nothing falls back to a local build.
+# Runs the website example and the smoke group on upstream's images. With --image-source real, nothing falls back to a local build.
 name: upstream-images
 on:
   schedule:

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs each example on the testbed twice: as it is, which must be HELD, and with a planted defect, which must break one named promise.
-# Usage: examples.sh [container-client | experiments | changes | tls-grpc | http-api | operator | consistency | transactions | redis | KNOWN-FAILURE]...; all by default.
+# Usage: examples.sh [outage | container-client | experiments | changes | tls-grpc | http-api | operator | consistency | transactions | redis | KNOWN-FAILURE]...; all by default.
 # KNOWN-FAILURE is a directory of examples/known-failures. Exits with 3 if a run is VOID twice.
 # Set CHAOS_TESTBED to use another testbed, and CHAOS_TOPOLOGY for its topology. The reports are in target/examples/TESTBED.
 set -euo pipefail
@@ -35,11 +35,16 @@ for each in experiments:
 END
 }
 
-[ $# -gt 0 ] || set -- container-client experiments changes tls-grpc http-api operator consistency transactions redis hung-pool volumes \
+[ $# -gt 0 ] || set -- outage container-client experiments changes tls-grpc http-api operator consistency transactions redis hung-pool volumes \
   galera-crash mongodb-rollback \
   kafka-acks-one nats-power-cut etcd-disk-stall redis-empty-master patroni-async-failover patroni-no-store rabbitmq-transient-messages
 for example in "$@"; do
   case $example in
+    outage)
+      breaks recoveryTime examples/outage/stack.yaml --try-fix
+      python3 -c 'import json, sys; sys.exit(json.load(sys.stdin)["scenarios"][0]["fix_trial"]["verdict"] != "HELD")' \
+        <"$reports/latest/summary.json"
+      ;;
     container-client)
       breaks none examples/container-client/stack.yaml kill-pod-abruptly
       breaks noDataLoss src/test/custom-stacks/lossy-keystore/stack.yaml 'kill-pod-abruptly[store]'

@@ -50,13 +50,16 @@ free_memory >target/free-memory
 while sleep 2; do free_memory; done >>target/free-memory &
 sampler=$!
 trap 'kill $sampler' EXIT
-proven "${first_command[@]}" || void $?
+code=0
+proven "${first_command[@]}" || code=$?
+[ $code = 3 ] || grep -q '"single-replica"' reports/latest/summary.json || fail "the result is not the README's"
+[ $code = 1 ] || void $code
 kill $sampler
 trap - EXIT
 [ -n "$(image netops)" ] || fail "netops was not built"
 memory=$(awk 'NR == 1 { first = least = $1 } $1 < least { least = $1 } END { print first - least }' target/free-memory)
 echo "It took $memory MiB of memory at most, and $(($(used_disk) - disk)) MiB of disk beside the loaded images."
-files=$(./chaos kubectl exec --namespace website deploy/web -- sh -c 'ulimit -n')
+files=$(./chaos kubectl exec --namespace outage deploy/web -- sh -c 'ulimit -n')
 echo "A pod may open $files files."
 [ "$files" -gt 1024 ] || fail "the pod has Docker's soft limit"
 
