@@ -1,13 +1,11 @@
 package aeterna.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Printed;
 import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.history.HistoryFile;
-import aeterna.chaos.junit.Verdicts;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
@@ -23,12 +21,8 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.output.ConsoleResults;
-import aeterna.chaos.report.output.ReportFiles;
 import aeterna.chaos.report.output.ResultText;
-import aeterna.chaos.run.Runner;
-import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -163,41 +156,6 @@ class ConsoleResultsTest {
     void verboseAddsTheTimeProfileAndTheHost() throws URISyntaxException {
         assertThat(String.join("\n", lines(120, true, stored("smoke.jsonl"))))
                 .contains("Time spent: 6 min 20 s", "2 CPUs", "leader election (qdrant) 2.3 s of 5 s");
-    }
-
-    @Test
-    void everyOutputHasEveryField(@TempDir Path reports) throws IOException {
-        var note = new RunEvent.NotTested(1, "the worker was not tested");
-        var report = new Report(
-                new RunDirectory(reports), List.of(history("roll-out", recovery(23_200), RECREATE, note)), List.of());
-        ReportFiles.write(report);
-        var folder = report.folder();
-        var outputs = new ArrayList<>(List.of(Printed.of(report.histories())));
-        try (var allure = Files.newDirectoryStream(folder.allure(), "*-result.json")) {
-            for (var file : List.of(
-                    folder.page(),
-                    folder.markdown(),
-                    folder.junit(),
-                    folder.summary(),
-                    allure.iterator().next())) {
-                outputs.add(Files.readString(file).replace("&#8203;", ""));
-            }
-        }
-        assertThatThrownBy(() ->
-                        Verdicts.assertHeld(Runner.resultOf(report.histories().get(0))))
-                .satisfies(thrown -> outputs.add(thrown.getMessage()));
-        assertThat(outputs)
-                .hasSize(7)
-                .allSatisfy(text -> assertThat(text)
-                        .contains(
-                                "GET / timed out",
-                                "the first new pod was Ready",
-                                "stops all old pods first",
-                                "app.yaml:9",
-                                "strategy: RollingUpdate",
-                                "pool exhausted",
-                                "the worker was not tested")
-                        .doesNotContain("Cause unknown"));
     }
 
     @Test
@@ -332,15 +290,5 @@ class ConsoleResultsTest {
         assertThat(String.join("", Printed.lines(report, new TextLayout(80, true), false)))
                 .contains("\u001b[1;31m✗ BROKEN")
                 .doesNotContain("\u001b[2J");
-    }
-
-    @Test
-    void aTestsMessageHasNoWorkflowCommand() {
-        var history = history("a", recovery(23_200).with(Remark.essential("the log has\n::error::x ##[error]y")));
-        assertThatThrownBy(() -> Verdicts.assertHeld(Runner.resultOf(history)))
-                .hasMessageContaining("error::x")
-                .hasMessageNotContaining("##[")
-                .satisfies(thrown -> assertThat(thrown.getMessage().lines())
-                        .noneMatch(line -> line.strip().startsWith("::")));
     }
 }

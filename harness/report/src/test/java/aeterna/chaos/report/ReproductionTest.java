@@ -6,7 +6,6 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
-import aeterna.chaos.session.TestbedDefaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -29,12 +28,12 @@ class ReproductionTest {
 
     @Test
     void theCommandNamesTheProfileAndTopologyOfABuiltInStack() {
-        assertThat(again("ZoneOutageScenario.freezes[zone-b]", "recommended", TestbedDefaults.TOPOLOGY))
+        assertThat(again("ZoneOutageScenario.freezes[zone-b]", "recommended", "three-zones"))
                 .isEqualTo(
                         "./chaos run 'ZoneOutageScenario.freezes[zone-b]' --seed 42 --profile recommended --topology three-zones");
         System.setProperty("chaos.command", "/opt/chaos/bin/chaos");
         try {
-            assertThat(again("EveryFault.kill-pod", "recommended", TestbedDefaults.TOPOLOGY))
+            assertThat(again("EveryFault.kill-pod", "recommended", "three-zones"))
                     .isEqualTo(
                             "/opt/chaos/bin/chaos run --faults kill-pod --seed 42 --profile recommended --topology three-zones");
         } finally {

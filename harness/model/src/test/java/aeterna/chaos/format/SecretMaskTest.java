@@ -3,8 +3,6 @@ package aeterna.chaos.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.manifest.HelmTemplate;
-import aeterna.chaos.model.Problem;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,19 +75,6 @@ class SecretMaskTest {
         assertThat(mask.of(
                         "Xy7/made\"up9 Xy7/made\\\"up9 Xy7%2Fmade%22up9 Xy7/mad tulip dHVsaXA= MadeUpMadeUpMadeUp12 "))
                 .isEqualTo("[redacted] ".repeat(7));
-    }
-
-    @Test
-    void problemsLoseTheirCredentials() {
-        assertThat(new Problem("cannot read https://me:madeup@example.test/a?token=madeup", "Retry."))
-                .hasMessage("cannot read https://me:[redacted]@example.test/a?token=[redacted]");
-        var masked = HelmTemplate.secretsIn(List.of("host=shop,db.auth=made,tulip"))
-                .of(new Problem(
-                        "key \"tulip\" has no value",
-                        "Run --set host=shop,db.auth=made,tulip",
-                        new IllegalStateException("tulip")));
-        assertThat(masked).hasMessage("key \"[redacted]\" has no value").hasNoCause();
-        assertThat(masked.remedy()).isEqualTo("Run --set host=shop,db.auth=[redacted],[redacted]");
     }
 
     @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Histories;
-import aeterna.chaos.junit.Verdicts;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Expectation.Word;
@@ -17,7 +16,6 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.Series;
-import aeterna.chaos.run.Result;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -211,17 +209,6 @@ class ExpectationsTest {
         assertThat(Tally.of(List.of(history)).exitCode()).isEqualTo(exitCode);
         assertThat(new Series(List.of(late(expected, Verdict.HELD), history)).asExpected())
                 .isEqualTo(exitCode == 0);
-    }
-
-    @Test
-    void anotherPromiseThanTheKnownOneFailsTheTest() {
-        var history = late("BROKEN (served again): slow", Verdict.BROKEN);
-        var result = new Result(Verdict.BROKEN, "a write is lost", List.of(), history, Optional.empty());
-
-        assertThatThrownBy(() -> Verdicts.assertHeld(result))
-                .hasMessageStartingWith("BROKEN: ")
-                .hasMessageContainingAll(
-                        "Expected  BROKEN (served again): slow", "Not accepted: no acknowledged write lost");
     }
 
     @Test

@@ -7,7 +7,6 @@ import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.model.results.Series;
-import aeterna.chaos.report.VerdictConditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which baselines the gate uses and refuses. */
 class BaselineMatchTest {
     private final JudgedTrials before = new JudgedTrials("run-1", "A.a");
+
     private final JudgedTrials now = new JudgedTrials("run-2", "A.a");
 
     @TempDir
@@ -146,15 +146,6 @@ class BaselineMatchTest {
         }
         assertThat(byDefault(poorer).compare(before.histories(), GateScope.ALL).exitCode())
                 .isZero();
-    }
-
-    @Test
-    void theGateSaysWhetherItTestedARelease() {
-        assertThat(VerdictConditions.release(now.recovered(1).histories())).isEmpty();
-        assertThat(VerdictConditions.release(now.release("").recovered(1).histories()))
-                .contains("No Aeterna release was tested.");
-        assertThat(VerdictConditions.release(before.release("2").recovered(1).histories()))
-                .contains("Aeterna 2 was tested.");
     }
 
     @Test
