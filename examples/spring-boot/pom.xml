@@ -31,7 +31,7 @@
         <dependency>
             <groupId>aeterna</groupId>
             <artifactId>aeterna-chaos-junit</artifactId>
-            <version>1.1.0</version>
+            <version>1.2.0</version>
             <scope>test</scope>
         </dependency>
     </dependencies>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>aeterna</groupId>
         <artifactId>aeterna-chaos-parent</artifactId>
-        <version>1.1.0</version>
+        <version>1.2.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>aeterna-chaos-bench</artifactId>
@@ -124,6 +124,10 @@
         <dependency>
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apiguardian</groupId>
+            <artifactId>apiguardian-api</artifactId>
         </dependency>
         <dependency>
             <groupId>com.tngtech.archunit</groupId>

@@ -5,7 +5,7 @@
     <parent>
         <groupId>aeterna</groupId>
         <artifactId>aeterna-chaos-parent</artifactId>
-        <version>1.1.0</version>
+        <version>1.2.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>aeterna-chaos-report</artifactId>
@@ -52,6 +52,10 @@
         <dependency>
             <groupId>org.webjars.npm</groupId>
             <artifactId>uplot</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apiguardian</groupId>
+            <artifactId>apiguardian-api</artifactId>
         </dependency>
         <dependency>
             <groupId>aeterna</groupId>

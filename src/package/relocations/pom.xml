@@ -4,7 +4,7 @@
     <artifactId>aeterna-chaos-relocations-parent</artifactId>
     <version>1</version>
     <packaging>pom</packaging>
-    <description>Redirects projects that depend on an earlier version to the current one</description>
+    <description>Redirects projects that depend on a version before 1.1.0 to the current one</description>
 
     <modules>
         <module>0.1.0-SNAPSHOT</module>
@@ -12,7 +12,7 @@
     </modules>
 
     <properties>
-        <current.version>1.1.0</current.version>
+        <current.version>1.2.0</current.version>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- The modules of a version share their build directory. -->
         <gradle.metadata>${project.build.directory}/${project.artifactId}</gradle.metadata>

@@ -21,7 +21,8 @@ class ReleasedCommandLineTest {
                 "92a772fd/command-line.txt",
                 "7d043323/command-line.txt",
                 "9f2acc17/command-line.txt",
-                "05aee698/command-line.txt"
+                "05aee698/command-line.txt",
+                "c7bf2eaa/command-line.txt"
             })
     void nothingThatScriptsUseIsGone(String listing) throws IOException {
         var released = Files.readAllLines(Path.of("src/test/released", listing));

@@ -18,7 +18,7 @@ public class CompatibilityTest {
     private static final String HERE = CompatibilityTest.class.getCanonicalName();
 
     @ParameterizedTest
-    @ValueSource(strings = {"39a2f9a", "217d76d", "92a772fd", "7d043323", "9f2acc17", "05aee698"})
+    @ValueSource(strings = {"39a2f9a", "217d76d", "92a772fd", "7d043323", "9f2acc17", "05aee698", "c7bf2eaa"})
     void theApiOfAReleaseStillCompiles(String release) throws IOException {
         var listing = Files.readAllLines(LISTINGS.resolve(release + ".txt"));
         assertThat(listing).hasSizeGreaterThan(700).contains("class aeterna.chaos.run.Experiment");
@@ -42,7 +42,7 @@ public class CompatibilityTest {
 
     /** The first two releases had no {@code @API}. */
     @ParameterizedTest
-    @ValueSource(strings = {"92a772fd", "7d043323", "9f2acc17", "05aee698"})
+    @ValueSource(strings = {"92a772fd", "7d043323", "9f2acc17", "05aee698", "c7bf2eaa"})
     void stableSignaturesStayStable(String release) throws IOException, ClassNotFoundException {
         var listing = Files.readAllLines(LISTINGS.resolve(release + ".txt"));
 

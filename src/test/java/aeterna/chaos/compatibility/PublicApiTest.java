@@ -7,6 +7,7 @@ import aeterna.chaos.run.Result;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
@@ -130,5 +132,23 @@ class PublicApiTest {
 
     private static boolean isExcluded(AnnotatedElement element) {
         return element.isAnnotationPresent(Deprecated.class) || SignatureListing.isMarkedInternal(element);
+    }
+
+    @Test
+    void aPackageWithoutApiSaysSo() throws Exception {
+        var withApi = ApiTypes.all().stream().map(Class::getPackageName).collect(Collectors.toSet());
+        var packages = new ClassFileImporter()
+                        .withImportOption(
+                                location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+                        .importPackages("aeterna.chaos")
+                        .stream()
+                        .map(JavaClass::getPackage)
+                        .filter(one -> !one.getName().startsWith("aeterna.chaos.scenarios"))
+                        .collect(Collectors.toSet());
+
+        assertThat(packages)
+                .filteredOn(one -> one.isAnnotatedWith(API.class) == withApi.contains(one.getName()))
+                .extracting(JavaPackage::getName)
+                .isEmpty();
     }
 }

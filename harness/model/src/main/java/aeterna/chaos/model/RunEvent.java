@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The entries that format 3 and later formats added. */
+/** What the runner and its observers record about an attempt: its fault, its host, and the watches and connections of its stack. */
 public sealed interface RunEvent extends Entry {
     /**
      * A further fault of a sequence or a repetition was injected. Recovery is measured from each injection.
