@@ -87,12 +87,12 @@ public final class RunCommand implements Callable<Integer>, GroupedOptions {
 
     @Override
     public List<OptionSection> sections() {
-        return Stream.of(RunOption.Section.values())
+        return Stream.of(RunOption.HelpSection.values())
                 .map(section -> new OptionSection(section.title(), names(section, false), names(section, true)))
                 .toList();
     }
 
-    private static List<String> names(RunOption.Section section, boolean advanced) {
+    private static List<String> names(RunOption.HelpSection section, boolean advanced) {
         return Stream.of(RunOption.values())
                 .filter(option -> option.section() == section && option.form().isAdvanced() == advanced)
                 .map(option -> option.form().name())

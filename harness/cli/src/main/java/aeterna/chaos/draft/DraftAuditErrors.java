@@ -23,7 +23,7 @@ import java.util.function.BiFunction;
 record DraftAuditErrors(List<DraftTarget> targets, Set<Yaml> checked, String namespace) {
 
     /** What a draft needs in order to see an error. */
-    private enum Observer {
+    private enum NeededClient {
         /** The fault itself never completes. */
         NONE,
         CLIENT,
@@ -31,11 +31,12 @@ record DraftAuditErrors(List<DraftTarget> targets, Set<Yaml> checked, String nam
         WRITER_OF_LEADER
     }
 
-    private record Demonstration(Observer observer, BiFunction<DraftFaults, DraftTarget, DraftExperiment> experiment) {}
+    private record Demonstration(
+            NeededClient needs, BiFunction<DraftFaults, DraftTarget, DraftExperiment> experiment) {}
 
-    private static final Demonstration BLOCKED_DRAIN = new Demonstration(Observer.NONE, DraftFaults::drain);
-    private static final Demonstration STUCK_ROLLOUT = new Demonstration(Observer.NONE, DraftFaults::rollout);
-    private static final Demonstration LOST_NODE = new Demonstration(Observer.CLIENT, DraftFaults::nodeFailure);
+    private static final Demonstration BLOCKED_DRAIN = new Demonstration(NeededClient.NONE, DraftFaults::drain);
+    private static final Demonstration STUCK_ROLLOUT = new Demonstration(NeededClient.NONE, DraftFaults::rollout);
+    private static final Demonstration LOST_NODE = new Demonstration(NeededClient.CLIENT, DraftFaults::nodeFailure);
 
     private static final Map<String, Demonstration> BY_RULE = Map.ofEntries(
             Map.entry("budget-blocks", BLOCKED_DRAIN),
@@ -46,8 +47,8 @@ record DraftAuditErrors(List<DraftTarget> targets, Set<Yaml> checked, String nam
             Map.entry("volume-shared", LOST_NODE),
             Map.entry("cache-stays-on-lost-node", LOST_NODE),
             Map.entry("too-few-sentinels", LOST_NODE),
-            Map.entry("data-in-pod", new Demonstration(Observer.WRITER, DraftFaults::crash)),
-            Map.entry("writes-stop", new Demonstration(Observer.WRITER_OF_LEADER, DraftFaults::standbyFailure)));
+            Map.entry("data-in-pod", new Demonstration(NeededClient.WRITER, DraftFaults::crash)),
+            Map.entry("writes-stop", new Demonstration(NeededClient.WRITER_OF_LEADER, DraftFaults::standbyFailure)));
 
     static Set<String> rules() {
         return BY_RULE.keySet();
@@ -72,7 +73,7 @@ record DraftAuditErrors(List<DraftTarget> targets, Set<Yaml> checked, String nam
         var demonstration = BY_RULE.get(found.about().id());
         var written = ofClient.filter(any -> checked.contains(found.subject()));
         var target =
-                switch (demonstration.observer()) {
+                switch (demonstration.needs()) {
                     case NONE -> ofClient.or(() -> DraftTarget.withoutClient(found.subject(), namespace));
                     case CLIENT -> ofClient;
                     case WRITER -> written;

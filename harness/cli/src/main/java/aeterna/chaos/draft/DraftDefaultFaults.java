@@ -35,7 +35,7 @@ record DraftDefaultFaults(StackWorkloads workloads, String file) {
                 : List.of(
                         "plannedEvents:  # replicated pods should lose almost no request, also if you run these faults by name",
                         "  faults: " + StackDraft.list(names),
-                        "  promises: " + DraftExperiment.Limit.PLANNED.mapping());
+                        "  promises: " + DraftExperiment.DraftLimit.PLANNED.mapping());
     }
 
     /** The experiments that the draft leaves out: each kind with its command, and those without a default fault with their entry. */

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param keys the fault's target and parameters, as the inside of a flow mapping
  * @param notes the comments above it
  */
-record DraftExperiment(DraftEvent event, DraftTarget target, String keys, Hold hold, Limit limit, List<String> notes) {
+record DraftExperiment(
+        DraftEvent event, DraftTarget target, String keys, Hold hold, DraftLimit limit, List<String> notes) {
 
     /**
      * What an experiment promises about its outage.
@@ -22,17 +23,17 @@ record DraftExperiment(DraftEvent event, DraftTarget target, String keys, Hold h
      * @param promise the key of the time
      * @param strict whether almost no request may fail
      */
-    record Limit(String promise, Duration time, boolean strict) {
+    record DraftLimit(String promise, Duration time, boolean strict) {
 
         /** Replicated pods can be replaced without an outage. One percent allows for the odd request that races with a shutdown. */
-        static final Limit PLANNED = new Limit("recoveryTime", Duration.ofSeconds(5), true);
+        static final DraftLimit PLANNED = new DraftLimit("recoveryTime", Duration.ofSeconds(5), true);
 
-        static Limit recovery(Duration time) {
-            return new Limit("recoveryTime", time, false);
+        static DraftLimit recovery(Duration time) {
+            return new DraftLimit("recoveryTime", time, false);
         }
 
-        static Limit afterHealing(Duration time) {
-            return new Limit("recoveryAfterHealing", time, false);
+        static DraftLimit afterHealing(Duration time) {
+            return new DraftLimit("recoveryAfterHealing", time, false);
         }
 
         String mapping() {
@@ -40,7 +41,7 @@ record DraftExperiment(DraftEvent event, DraftTarget target, String keys, Hold h
         }
     }
 
-    DraftExperiment(DraftEvent event, DraftTarget target, Hold hold, Limit limit) {
+    DraftExperiment(DraftEvent event, DraftTarget target, Hold hold, DraftLimit limit) {
         this(event, target, target.keys(), hold, limit, List.of());
     }
 
@@ -59,7 +60,7 @@ record DraftExperiment(DraftEvent event, DraftTarget target, String keys, Hold h
     }
 
     /** @param inherited the file's limit, which needs no line */
-    List<String> lines(String name, Limit inherited) {
+    List<String> lines(String name, DraftLimit inherited) {
         var lines = new ArrayList<String>();
         notes.forEach(note -> lines.add("  # " + note));
         lines.add("  " + name + ":");

@@ -1,6 +1,6 @@
 package aeterna.chaos.draft;
 
-import aeterna.chaos.draft.DraftExperiment.Limit;
+import aeterna.chaos.draft.DraftExperiment.DraftLimit;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Words;
@@ -23,7 +23,7 @@ final class DraftFaults {
 
     private final List<DraftTarget> targets;
     private final DraftLimits limits;
-    private final Limit longest;
+    private final DraftLimit longest;
     private final List<String> stuck;
     private final List<String> interruptible;
 
@@ -35,7 +35,7 @@ final class DraftFaults {
     DraftFaults(List<DraftTarget> targets, List<String> fragile, DraftLimits limits, boolean testbed) {
         this.targets = targets;
         this.limits = limits;
-        longest = Limit.recovery(longest(targets, limits, testbed));
+        longest = DraftLimit.recovery(longest(targets, limits, testbed));
         stuck = targets.stream().filter(this::isStuck).map(DraftTarget::name).toList();
         var unreplicated = targets.stream()
                 .filter(target -> !isReplicated(target))
@@ -53,7 +53,7 @@ final class DraftFaults {
     }
 
     /** The limit that fits every fault. */
-    Limit longest() {
+    DraftLimit longest() {
         return longest;
     }
 
@@ -92,7 +92,7 @@ final class DraftFaults {
         return ofPods(DraftEvent.ROLLOUT, target, planned(target)).aimedAt(target.keysOfOwner());
     }
 
-    private static DraftExperiment ofPods(DraftEvent event, DraftTarget target, Limit limit) {
+    private static DraftExperiment ofPods(DraftEvent event, DraftTarget target, DraftLimit limit) {
         return new DraftExperiment(event, target, Hold.oneShot(), limit)
                 .noting(
                         target.single()
@@ -101,17 +101,19 @@ final class DraftFaults {
                                 : List.of());
     }
 
-    private Limit planned(DraftTarget target) {
-        return isReplicated(target) ? Limit.PLANNED : restart(target);
+    private DraftLimit planned(DraftTarget target) {
+        return isReplicated(target) ? DraftLimit.PLANNED : restart(target);
     }
 
-    private Limit restart(DraftTarget target) {
-        return limits.after(FailureMode.ABRUPT, target).map(Limit::recovery).orElse(longest);
+    private DraftLimit restart(DraftTarget target) {
+        return limits.after(FailureMode.ABRUPT, target)
+                .map(DraftLimit::recovery)
+                .orElse(longest);
     }
 
     /** A pod that cannot leave its node would stay down during a drain. An eviction lets it return. */
     DraftExperiment drain(DraftTarget target) {
-        var limit = allAreReplicated() ? Limit.PLANNED : Limit.recovery(longest(targets, limits, false));
+        var limit = allAreReplicated() ? DraftLimit.PLANNED : DraftLimit.recovery(longest(targets, limits, false));
         var experiment = anyIsStuck()
                 ? new DraftExperiment(DraftEvent.EVICTION, target, Hold.oneShot(), limit)
                 : new DraftExperiment(DraftEvent.DRAIN, target, DeclaredExperiments.USUAL_HOLD, limit);
@@ -125,7 +127,10 @@ final class DraftFaults {
     DraftExperiment nodeFailure(DraftTarget target) {
         if (isStuck(target)) {
             return new DraftExperiment(
-                            DraftEvent.NODE_FAILURE, target, Hold.holdFor(SHORT_FAULT), Limit.recovery(USUAL_LIMIT))
+                            DraftEvent.NODE_FAILURE,
+                            target,
+                            Hold.holdFor(SHORT_FAULT),
+                            DraftLimit.recovery(USUAL_LIMIT))
                     .noting(List.of(
                             target.single()
                                     ? "Expect BROKEN: only one pod serves " + target.name()
@@ -147,9 +152,9 @@ final class DraftFaults {
         var time = ComparableUtils.max(longest.time(), failover.orElse(BOOT.plus(DraftLimits.probeDelay(database))));
         var experiment = failover.isPresent()
                 ? new DraftExperiment(
-                        DraftEvent.IN_FLIGHT, database, DeclaredExperiments.USUAL_HOLD, Limit.recovery(time))
+                        DraftEvent.IN_FLIGHT, database, DeclaredExperiments.USUAL_HOLD, DraftLimit.recovery(time))
                 : new DraftExperiment(
-                        DraftEvent.IN_FLIGHT, database, Hold.holdFor(USUAL_LIMIT), Limit.afterHealing(time));
+                        DraftEvent.IN_FLIGHT, database, Hold.holdFor(USUAL_LIMIT), DraftLimit.afterHealing(time));
         return experiment
                 .aimedAt(database.keys() + ", inFlight: true")
                 .noting(List.of(

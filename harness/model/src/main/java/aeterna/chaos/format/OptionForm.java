@@ -23,7 +23,7 @@ public record OptionForm(
         String property,
         String usual,
         boolean isAdvanced,
-        Repeated repeated) {
+        Suggested repeated) {
     private static final String PREFIX = "chaos.";
     private static final Pattern WORD = Pattern.compile("-(\\w)");
 
@@ -39,7 +39,7 @@ public record OptionForm(
     }
 
     /** The suggested commands that take the option over. */
-    public enum Repeated {
+    public enum Suggested {
         NEVER,
         RUN,
         UP_AND_RUN
@@ -62,7 +62,7 @@ public record OptionForm(
     }
 
     private static OptionForm of(String name, Kind kind, String label) {
-        return new OptionForm(name, kind, label, "", propertyOf(name), "", false, Repeated.NEVER);
+        return new OptionForm(name, kind, label, "", propertyOf(name), "", false, Suggested.NEVER);
     }
 
     private static String propertyOf(String name) {
@@ -91,7 +91,7 @@ public record OptionForm(
         return new OptionForm(name, kind, label, earlierName, property, usual, true, repeated);
     }
 
-    OptionForm repeatedIn(Repeated commands) {
+    OptionForm repeatedIn(Suggested commands) {
         return new OptionForm(name, kind, label, earlierName, property, usual, isAdvanced, commands);
     }
 

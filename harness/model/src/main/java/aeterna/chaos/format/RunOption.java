@@ -1,7 +1,7 @@
 package aeterna.chaos.format;
 
-import static aeterna.chaos.format.OptionForm.Repeated.RUN;
-import static aeterna.chaos.format.OptionForm.Repeated.UP_AND_RUN;
+import static aeterna.chaos.format.OptionForm.Suggested.RUN;
+import static aeterna.chaos.format.OptionForm.Suggested.UP_AND_RUN;
 import static aeterna.chaos.format.OptionForm.flag;
 import static aeterna.chaos.format.OptionForm.list;
 import static aeterna.chaos.format.OptionForm.pairs;
@@ -13,145 +13,145 @@ import static aeterna.chaos.format.OptionForm.text;
  */
 public enum RunOption {
     STACK(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             text("--stack", "FILE").repeatedIn(UP_AND_RUN),
             "Use the custom stack that this file describes instead of the built-in stack"
                     + " (docs/guides/your-application.md)."),
     FAULTS(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             flag("--faults").withoutProperty(),
             "Inject the named faults, or all that have a target in the stack, in one experiment each (see ./chaos"
                     + " list faults)."),
     RESUME(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             text("--resume", "RUN").formerly("--into"),
             "Resume a run; 'latest' is the most recent one. Experiments with a verdict other than VOID are"
                     + " skipped, and the report covers all parts."),
     DRY_RUN(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             flag("--dry-run"),
             "Print the targets of each fault on the running testbed, without injecting it."),
     GROUP(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             text("--group", "NAME").advanced().withoutProperty(),
             "Run only the selected scenarios that are in this group, such as smoke or gate (see ./chaos list)."),
     EXPERIMENTS(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             text("--experiments", "FILE").advanced().withoutProperty(),
             "Run the experiments in this file (docs/reference/experiments.md) on the built-in stack. With --stack,"
                     + " add them to the stack file's."),
     SHARD(
-            Section.SELECTION,
+            HelpSection.SELECTION,
             text("--shard", "I/N").advanced(),
             "Split the selection into N parts of about equal duration, and run part I, counted from 1. ./chaos"
                     + " report --merge combines the reports."),
     TRY_FIX(
-            Section.TRIALS,
+            HelpSection.TRIALS,
             flag("--try-fix"),
             "With --stack: repeat each BROKEN experiment with its fix applied on the testbed, and then restore the"
                     + " stack. Your files, the verdicts and the exit code do not change."),
-    SEED(Section.TRIALS, text("--seed", "N"), "The seed of all random choices (default: a random seed)."),
+    SEED(HelpSection.TRIALS, text("--seed", "N"), "The seed of all random choices (default: a random seed)."),
     TRIALS(
-            Section.TRIALS,
+            HelpSection.TRIALS,
             text("--trials", "N|auto"),
             "The number of trials of each experiment (default: 1, or auto with --gate). With auto, trials continue"
                     + " until a sequential test decides or the trial budget ends."),
     TRIAL_BUDGET(
-            Section.TRIALS,
+            HelpSection.TRIALS,
             text("--trial-budget", "TIME").advanced(),
             "With --trials auto: start no more trials of an experiment after this time (default: 45m)."),
     REPEAT_VOID(
-            Section.TRIALS,
+            HelpSection.TRIALS,
             flag("--repeat-void").advanced().byDefault("true"),
             "Repeat a VOID trial whose cause does not depend on the outcome, and add up to eight attempts after a"
                     + " miss that CPU starvation may explain (default: true). The report shows every attempt."),
     HEAL_AFTER(
-            Section.TRIALS,
+            HelpSection.TRIALS,
             text("--heal-after", "TIME").advanced().repeatedIn(RUN),
             "Remove the fault after TIME if clients have not recovered, then wait TIME again, or the promised"
                     + " recovery time if longer. Minimum 60s. Default: three times the promise or the expectation's ceiling,"
                     + " at most 5m."),
     VERBOSE(
-            Section.OUTPUT,
+            HelpSection.OUTPUT,
             flag("--verbose"),
             "Also print every remark and condition, the requirements, and where the time went."),
     REPORTS(
-            Section.OUTPUT,
+            HelpSection.OUTPUT,
             text("--reports", "DIR"),
             "The directory that contains the runs (default: reports/ in the checkout, or in the current directory"
                     + " outside a checkout)."),
     PUSH_METRICS(
-            Section.OUTPUT,
+            HelpSection.OUTPUT,
             text("--push-metrics", "URL").advanced(),
             "After the run, send metrics.prom to this Pushgateway URL, such as http://host:9091/metrics/job/NAME."
                     + " A failure to send changes no verdict."),
     GATE(
-            Section.GATE,
+            HelpSection.GATE,
             flag("--gate"),
             "Apply the release gate: check the promises, and compare times with the baseline if one matches."
                     + " Implied by --against, --budget, --baseline, --margin and --max-slowdown."),
     AGAINST(
-            Section.GATE,
+            HelpSection.GATE,
             text("--against", "REF"),
             "Test the upgrade from this git revision, stack file or chart, and its rollback. Then measure both"
                     + " versions in turns, and fail the gate if the stack has become worse (docs/guides/release-gate.md)."),
-    BASELINE(Section.GATE, text("--baseline", "FILE"), "The baseline file (default: reports/baseline.json)."),
+    BASELINE(HelpSection.GATE, text("--baseline", "FILE"), "The baseline file (default: reports/baseline.json)."),
     NO_BASELINE(
-            Section.GATE,
+            HelpSection.GATE,
             flag("--no-baseline").advanced(),
             "Apply the gate to the promises only, and compare no times."),
     AGAINST_IMAGE(
-            Section.GATE,
+            HelpSection.GATE,
             pairs("--against-image", "NAME=REFERENCE").advanced(),
             "Like --image, for the version that --against names."),
     AGAINST_VALUES(
-            Section.GATE,
+            HelpSection.GATE,
             list("--against-values", "FILE").advanced(),
             "Like --values, for the version that --against names (default: the release's files)."),
     UPGRADE(
-            Section.GATE,
+            HelpSection.GATE,
             text("--upgrade", "MODE").advanced(),
             "With --against: roll-back tests the upgrade from that version and its rollback (default),"
                     + " forward-only leaves out the rollback, and off leaves out both."),
     MARGIN(
-            Section.GATE,
+            HelpSection.GATE,
             text("--margin", "PERCENT").advanced(),
             "The gate accepts a slowdown of up to this share of the promised limit (default: 10)."),
     MAX_SLOWDOWN(
-            Section.GATE,
+            HelpSection.GATE,
             text("--max-slowdown", "PERCENT").advanced(),
             "Pass the gate only if the trials rule out a slowdown of this share of the baseline's time. This needs"
                     + " many more trials than --margin."),
     BUDGET(
-            Section.GATE,
+            HelpSection.GATE,
             text("--budget", "TIME").advanced(),
             "Start no trial of the gate that would end more than TIME after the run began. What is undecided then"
                     + " is unproven."),
     IMAGE(
-            Section.DEPLOYMENT,
+            HelpSection.DEPLOYMENT,
             pairs("--image", "NAME=REFERENCE").repeatedIn(UP_AND_RUN),
             "Replace a pinned upstream image, or the image NAME in the manifests of a custom stack."),
     STEADY_WITHIN(
-            Section.DEPLOYMENT,
+            HelpSection.DEPLOYMENT,
             text("--steady-within", "TIME").advanced().byDefault("6m"),
             "How long to wait for the stack to become steady, such as 90s (default: 6m)."),
     KEEP(
-            Section.DEPLOYMENT,
+            HelpSection.DEPLOYMENT,
             flag("--keep").advanced(),
             "If the stack does not become steady, keep the new testbed and stack for inspection instead of"
                     + " removing them."),
     TOPOLOGY(
-            Section.TESTBED,
+            HelpSection.TESTBED,
             text("--topology", "NAME|FILE").repeatedIn(UP_AND_RUN),
             "The testbed's zones and nodes: a name in kind-config/, or a kind configuration file (default: from"
                     + " the profile, otherwise three-zones)."),
     TIMERS(
-            Section.TESTBED,
+            HelpSection.TESTBED,
             text("--timers", "NAME").repeatedIn(UP_AND_RUN),
             "Node failure detection timers from kind-config/node-timers.yaml: stock (Kubernetes defaults) or tuned"
                     + " (default: nodeTimers in the stack file, or from the profile, otherwise tuned)."),
     NAME(
-            Section.TESTBED,
+            HelpSection.TESTBED,
             text("--name", "NAME")
                     .advanced()
                     .asProperty("testbed")
@@ -159,11 +159,11 @@ public enum RunOption {
                     .repeatedIn(UP_AND_RUN),
             "The testbed's name (default: aeterna-chaos)."),
     PROVIDER(
-            Section.TESTBED,
+            HelpSection.TESTBED,
             text("--provider", "NAME").advanced().byDefault("auto").repeatedIn(UP_AND_RUN),
             "The Kubernetes distribution: k3s, kind, or auto for k3s (default: auto)."),
     IMAGE_SOURCE(
-            Section.TESTBED,
+            HelpSection.TESTBED,
             text("--image-source", "MODE")
                     .advanced()
                     .formerly("--images")
@@ -174,43 +174,43 @@ public enum RunOption {
                     + " available, otherwise local), local-node (auto, with the locally built node image) or no-pull (auto,"
                     + " without any pull). Default: auto."),
     NO_INSTALL(
-            Section.TESTBED,
+            HelpSection.TESTBED,
             flag("--no-install").advanced().withoutProperty(),
             "Do not install missing packages, or start Docker."),
     /** It has no property, so that a cluster is never selected by accident. */
     CONTEXT(
-            Section.EXISTING_CLUSTER,
+            HelpSection.EXISTING_CLUSTER,
             text("--context", "NAME").withoutProperty().repeatedIn(RUN),
             "Use the existing cluster of this kubeconfig context instead of a testbed"
                     + " (docs/guides/existing-clusters.md)."),
     YES(
-            Section.EXISTING_CLUSTER,
+            HelpSection.EXISTING_CLUSTER,
             flag("--yes").withoutProperty(),
             "With --context: inject the faults. Without --yes the run only prints the target pods."),
     PROBE_IMAGE(
-            Section.EXISTING_CLUSTER,
+            HelpSection.EXISTING_CLUSTER,
             text("--probe-image", "REFERENCE").withoutProperty(),
             "With --context: the image of the client pods. The cluster must be able to pull it."),
     STOP_WHEN(
-            Section.EXISTING_CLUSTER,
+            HelpSection.EXISTING_CLUSTER,
             list("--stop-when", "'URL alert NAME|URL PROMQL'").advanced().withoutProperty(),
             "With --context: stop the run when that alert fires in Alertmanager, or that Prometheus query returns"
                     + " a result. Repeatable."),
     CHART(
-            Section.BUILT_IN_STACK,
+            HelpSection.BUILT_IN_STACK,
             text("--chart", "PATH").advanced().repeatedIn(UP_AND_RUN),
             "Install Aeterna from this Helm chart, a directory or an archive, in place of the substitute API."
                     + " --image api=REFERENCE sets its image (docs/aeterna/release.md)."),
     VALUES(
-            Section.BUILT_IN_STACK,
+            HelpSection.BUILT_IN_STACK,
             list("--values", "FILE").advanced().repeatedIn(UP_AND_RUN),
             "A values file for --chart. Can be repeated."),
     PROFILE(
-            Section.BUILT_IN_STACK,
+            HelpSection.BUILT_IN_STACK,
             text("--profile", "NAME").advanced().byDefault("recommended").repeatedIn(UP_AND_RUN),
             "The configuration of the built-in stack: a file in stack/profiles/ (default: recommended)."),
     FLAVOR(
-            Section.BUILT_IN_STACK,
+            HelpSection.BUILT_IN_STACK,
             pairs("--flavor", "COMPONENT=FLAVOR")
                     .advanced()
                     .formerly("--flavour")
@@ -218,26 +218,26 @@ public enum RunOption {
             "The source of a component's images: real (upstream image), offline (locally built image or"
                     + " substitute) or auto. See ./chaos list flavors."),
     OPERATOR(
-            Section.BUILT_IN_STACK,
+            HelpSection.BUILT_IN_STACK,
             pairs("--operator", "COMPONENT=SOURCE").advanced(),
             "The URL or file of an upstream operator's manifest."),
     RATE(
-            Section.BUILT_IN_STACK,
+            HelpSection.BUILT_IN_STACK,
             text("--rate", "PERCENT").advanced().repeatedIn(RUN),
             "Set the request rates of the scenarios' readers and writers, such as 50% (default: 100%, or less if"
                     + " the host is short of CPUs).");
 
-    private final Section section;
+    private final HelpSection section;
     private final OptionForm form;
     private final String help;
 
-    RunOption(Section section, OptionForm form, String help) {
+    RunOption(HelpSection section, OptionForm form, String help) {
         this.section = section;
         this.form = form;
         this.help = help;
     }
 
-    public Section section() {
+    public HelpSection section() {
         return section;
     }
 
@@ -250,7 +250,7 @@ public enum RunOption {
     }
 
     /** A section of the help. */
-    public enum Section {
+    public enum HelpSection {
         SELECTION("What to run"),
         TRIALS("Trials"),
         OUTPUT("Output"),
@@ -262,7 +262,7 @@ public enum RunOption {
 
         private final String title;
 
-        Section(String title) {
+        HelpSection(String title) {
             this.title = title;
         }
 

@@ -95,7 +95,7 @@ public record RunOptions(Map<RunOption, List<String>> commandLine, Properties pr
     public List<OptionValue> repeated() {
         var values = new ArrayList<OptionValue>();
         Stream.of(RunOption.values())
-                .filter(option -> option.form().repeated() != OptionForm.Repeated.NEVER)
+                .filter(option -> option.form().repeated() != OptionForm.Suggested.NEVER)
                 .forEach(option -> {
                     var form = option.form();
                     if (form.kind() == OptionForm.Kind.PAIRS) {

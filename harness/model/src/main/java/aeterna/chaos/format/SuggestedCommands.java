@@ -1,6 +1,6 @@
 package aeterna.chaos.format;
 
-import aeterna.chaos.format.OptionForm.Repeated;
+import aeterna.chaos.format.OptionForm.Suggested;
 import aeterna.chaos.model.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,8 +30,8 @@ public record SuggestedCommands(String launcher, List<String> options) {
 
     /** By command: the options that it takes over. */
     public static final Map<String, List<String>> TAKEN = Map.ofEntries(
-            takes("up", repeatedIn(Repeated.UP_AND_RUN) + " --extension"),
-            takes("run", repeatedIn(Repeated.UP_AND_RUN) + " " + repeatedIn(Repeated.RUN) + " --extension"),
+            takes("up", repeatedIn(Suggested.UP_AND_RUN) + " --extension"),
+            takes("run", repeatedIn(Suggested.UP_AND_RUN) + " " + repeatedIn(Suggested.RUN) + " --extension"),
             takes("down", "--name"),
             takes("status", "--name --stack --extension"),
             takes("heal", "--name --context --extension"),
@@ -68,7 +68,7 @@ public record SuggestedCommands(String launcher, List<String> options) {
     }
 
     /** The testbed's name comes first. */
-    private static String repeatedIn(Repeated commands) {
+    private static String repeatedIn(Suggested commands) {
         return Stream.of(RunOption.values())
                 .sorted(Comparator.comparing(option -> option != RunOption.NAME))
                 .map(RunOption::form)
