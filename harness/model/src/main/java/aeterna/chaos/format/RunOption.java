@@ -11,6 +11,7 @@ import static aeterna.chaos.format.OptionForm.text;
  * The options of {@code ./chaos run}, in the order of its help. The command line, the Maven properties, suggested commands and the
  * reference are derived from this list. {@link RunOptions} has their values.
  */
+@SuppressWarnings("ImmutableEnumChecker") // OptionForm is a record of immutable values.
 public enum RunOption {
     STACK(
             HelpSection.SELECTION,
