@@ -30,7 +30,7 @@ final class ClientLedger implements AutoCloseable {
     private final Map<String, Found> places = new LinkedHashMap<>();
     private final Arrivals arrivals = new Arrivals();
     private boolean lagging;
-    private boolean settled;
+    private volatile boolean settled;
 
     ClientLedger(Client client, Reader reader, String prefix, Clock clock, Recorder recorder) {
         this.client = client;
@@ -75,7 +75,7 @@ final class ClientLedger implements AutoCloseable {
     }
 
     long progress() {
-        return replicas.progress();
+        return (settled ? 1 : 0) + replicas.progress();
     }
 
     /** The acknowledged keys, except those that a read missed. If nothing could be read, a later check may still find a loss. */

@@ -127,7 +127,8 @@ public final class LedgerReader implements AutoCloseable {
                 if (attempt(Duration.ofNanos(Math.min(left, ATTEMPT.toNanos())))) {
                     finish();
                 } else {
-                    time.at(time.nanos() + INTERVAL.toNanos(), this);
+                    // Only a retry needs a pause: the store gets time to catch up, or to recover.
+                    time.at(time.nanos() + (part.progress() > progress ? 0 : INTERVAL.toNanos()), this);
                 }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();

@@ -119,4 +119,39 @@ class LedgerReaderTest {
         assertThat(new History(entries).all(Entry.Trouble.class).map(Entry.Trouble::what))
                 .containsOnlyOnce("connection refused");
     }
+
+    @Test
+    void aReadBackThatAdvancesDoesNotPause() {
+        var inSteps = new RunningTogether(List.of()) {
+            @Override
+            public List<Workload.Running> parts() {
+                return List.of(this);
+            }
+
+            @Override
+            public List<Entry.ReadBack> readBack() {
+                reads.incrementAndGet();
+                return List.of();
+            }
+
+            @Override
+            public boolean mayFindMore() {
+                return true;
+            }
+
+            @Override
+            public long progress() {
+                return Math.min(3, reads.get());
+            }
+        };
+
+        try (var reader = LedgerReader.start(inSteps, time, entries::add, TIMEOUT)) {
+            time.pass(ofMillis(1));
+
+            assertThat(reads)
+                    .as("three steps, and one attempt without progress")
+                    .hasValue(4);
+            assertThat(reader.done()).isFalse();
+        }
+    }
 }
