@@ -138,7 +138,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             tell.accept(ExistingClusterRun.HOW_TO_END);
         } else if (!withStack) {
             // Anything may be deployed on a bare cluster.
-            ensureOn(testbed, AddOn.ALL);
+            ensureOn(testbed, AddOn.ALL, () -> {});
         } else if (!created.testbedIsOurs()) {
             checkRoomOnReuse();
             var own = Stream.concat(Stream.of(plan.namespace()), plan.otherNamespaces().stream())
@@ -149,12 +149,15 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         return testbed;
     }
 
-    private void ensureOn(Testbed target, Set<AddOn> addOns) {
+    /** @param loadImages runs while metrics-server starts */
+    private void ensureOn(Testbed target, Set<AddOn> addOns, Runnable loadImages) {
         if (addOns.contains(AddOn.STORAGE)) {
             harness.storage().ensureOn(target, progress, clock);
         }
         if (addOns.contains(AddOn.METRICS)) {
-            harness.metrics().ensureOn(target, progress, clock);
+            harness.metrics().ensureOn(target, progress, clock, loadImages);
+        } else {
+            loadImages.run();
         }
     }
 
@@ -248,9 +251,9 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         if (!other.disposable()) {
             return redeploy(stackOn(other, wanted.profile()));
         }
-        ensureOn(other, plan.addOns(wanted.profile()));
         var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
-        onNodes.beforeDeployment(plan.imageUse(images()), harness::imagesInDocker);
+        var use = plan.imageUse(images());
+        ensureOn(other, plan.addOns(wanted.profile()), () -> onNodes.beforeDeployment(use, harness::imagesInDocker));
         var stack = redeploy(stackOn(other, wanted.profile()));
         images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.build()));
         imageIds.putAll(onNodes.afterDeployment());
@@ -259,11 +262,13 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** Loads the images and add-ons of a version that will be deployed over another one. No stack may be deployed yet. */
     void provide(ResolvedVersion version, Collection<Image> further) {
-        ensureOn(testbed, version.plan().addOns(version.request().profile()));
         var use = version.plan().imageUse(version.images());
         var all = Stream.concat(use.inPods().stream(), further.stream()).toList();
-        new TestbedImages(testbed, version.plan().namespace(), clock, progress)
-                .beforeDeployment(new ImageUse(all, use.installed(), true), harness::imagesInDocker);
+        var onNodes = new TestbedImages(testbed, version.plan().namespace(), clock, progress);
+        ensureOn(
+                testbed,
+                version.plan().addOns(version.request().profile()),
+                () -> onNodes.beforeDeployment(new ImageUse(all, use.installed(), true), harness::imagesInDocker));
     }
 
     /** Measures the host's speed once. Call it before {@link #up}, because Docker's work on images counts as another program's. */

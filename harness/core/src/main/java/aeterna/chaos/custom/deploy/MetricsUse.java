@@ -35,7 +35,8 @@ public final class MetricsUse {
     }
 
     private static boolean runsCommands(CustomManifests manifests) {
-        return manifests.steps().stream().anyMatch(SetupCommand.class::isInstance)
+        return manifests.steps().stream()
+                        .anyMatch(step -> step instanceof SetupCommand command && command.mayCreateObjects())
                 || manifests.changes().stream()
                         .anyMatch(change -> change.spec().fault().parameters().containsKey("command"));
     }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -20,6 +21,10 @@ import org.apache.commons.codec.digest.DigestUtils;
 /** The command of a {@code run} entry. It runs on this machine, with the testbed's kubeconfig. */
 public record SetupCommand(CommandStep step, Programs programs, Optional<String> fingerprint) implements RenderedStep {
     private static final int OUTPUT_LINES = 20;
+
+    /** One call of kubectl that only works on existing objects. A script, a pipe or a substitution could run anything. */
+    private static final Pattern ON_EXISTING_OBJECTS =
+            Pattern.compile("kubectl( +(-n|--namespace)[ =][^\\s;&|`(]+)? +(exec|cp|wait|rollout) [^\\n;&|`(]*");
 
     /** The fingerprint is taken now, because the command may change the files that it names. */
     static SetupCommand of(CommandStep step, Programs programs) {
@@ -38,6 +43,11 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
         } catch (IOException | InvalidPathException noFile) {
             return "";
         }
+    }
+
+    /** Whether the cluster may get objects that the manifests do not show. */
+    boolean mayCreateObjects() {
+        return !ON_EXISTING_OBJECTS.matcher(place().text().strip()).matches();
     }
 
     /** @param output receives each line that the command prints */

@@ -38,23 +38,40 @@ public record MetricsAddOn(ManifestTemplates addOns, Function<Progress, Image> s
 
     /** Starts it and waits for its API, unless the testbed has that API already. A stack may have brought its own server. */
     public void ensureOn(Testbed testbed, Progress progress, Timekeeper time) {
+        ensureOn(testbed, progress, time, () -> {});
+    }
+
+    /** @param meanwhile runs in any case, and before the wait: the server idles for most of its start */
+    public void ensureOn(Testbed testbed, Progress progress, Timekeeper time, Runnable meanwhile) {
         testbed.requireDisposable();
         var cluster = testbed.cluster();
         if (API.exists(cluster)) {
+            meanwhile.run();
             return;
         }
         var image = ensureImage(progress);
         testbed.provide(List.of(image), progress);
         var manifests = addOns.filled(AddOn.METRICS.manifest()::equals, Map.of("image." + NAME, image.reference()));
+        manifests.forEach(cluster::apply);
+        try {
+            meanwhile.run();
+            awaitApi(testbed, progress, time);
+        } catch (Problem failed) {
+            // An unavailable API blocks the deletion of namespaces, and the next run would not wait for it.
+            if (!Thread.currentThread().isInterrupted()) {
+                manifests.forEach(cluster::delete);
+            }
+            throw failed;
+        }
+    }
+
+    private static void awaitApi(Testbed testbed, Progress progress, Timekeeper time) {
+        var cluster = testbed.cluster();
         try (var step = progress.begin("testbed " + testbed.name() + ": " + NAME, USUAL)) {
-            manifests.forEach(cluster::apply);
             if (time.eventually(LIMIT, INTERVAL, cluster::unavailableApis, apis -> !apis.contains(API.name()))
                     .isEmpty()) {
                 step.failed("see below");
-                var problem = notReady(cluster);
-                // An unavailable API blocks the deletion of namespaces, and the next run would not wait for it.
-                manifests.forEach(cluster::delete);
-                throw problem;
+                throw notReady(cluster);
             }
         }
     }

@@ -37,6 +37,11 @@ class MetricsUseTest {
         false | deploy: web.yaml
         true  | namespace: deployed-by-the-user
         true  | deploy: [web.yaml, {run: make install}]
+        false | deploy: [web.yaml, {run: kubectl -n "$CHAOS_NAMESPACE" exec -i vault-0 -- sh -s < bootstrap.sh}]
+        false | deploy: [web.yaml, {run: kubectl rollout status deployment/web}]
+        true  | deploy: [web.yaml, {run: kubectl autoscale deployment web --max 3}]
+        true  | deploy: [web.yaml, {run: kubectl exec web-0 -- true && kubectl apply -f hpa.yaml}]
+        true  | deploy: [web.yaml, {run: kubectl exec $(./install.sh) -- true}]
         true  | deploy: web.yaml, experiments: {scale: {fault: {apply: hpa.yaml}}}
         true  | deploy: web.yaml, experiments: {scale: {fault: {run: make scale}}}
         """)

@@ -66,4 +66,38 @@ class MetricsAddOnTest {
                 .isInstanceOf(Problem.class);
         assertThat(cluster.acts).isEmpty();
     }
+
+    @Test
+    void otherWorkRunsWhileTheServerStarts() {
+        var applied = new ArrayList<String>();
+        cluster.applied = applied::add;
+        cluster.unavailableApis.add(API);
+
+        addOn.ensureOn(cluster.on(new FakeMachines("node-1")), Progress.none(), time, () -> {
+            applied.add("other work");
+            cluster.unavailableApis.remove(API);
+        });
+
+        assertThat(applied).hasSize(2).endsWith("other work");
+    }
+
+    @Test
+    void otherWorkAlsoRunsIfTheTestbedHasTheApi() {
+        cluster.objects.put("APIService/" + API, "{}");
+
+        addOn.ensureOn(
+                cluster.on(new FakeMachines("node-1")), Progress.none(), time, () -> cluster.acts.add("other work"));
+
+        assertThat(cluster.acts).containsExactly("other work");
+    }
+
+    @Test
+    void aServerThatWasNotAwaitedIsRemoved() {
+        assertThatThrownBy(() -> addOn.ensureOn(cluster.on(new FakeMachines("node-1")), Progress.none(), time, () -> {
+                    throw new Problem("the disk is full", "Free some space.");
+                }))
+                .hasMessage("the disk is full");
+
+        assertThat(cluster.acts).last().asString().startsWith("delete ");
+    }
 }
