@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +38,13 @@ public final class RunProgress implements Progress, ResultListener {
     private long began;
     private int number;
     private String round = "";
-    private String left = "";
+
+    /** When the current scenario began. */
+    private long currentBegan;
+
+    /** The expected ratio of real to usual durations; empty if the remaining time is unknown. */
+    private OptionalDouble pace = OptionalDouble.empty();
+
     private Duration past = Duration.ZERO;
     private Duration skipped = Duration.ZERO;
     private Duration current = Duration.ZERO;
@@ -73,7 +80,9 @@ public final class RunProgress implements Progress, ResultListener {
         round = "";
         past = past.plus(current);
         current = usually;
-        left = remaining();
+        currentBegan = clock.nanos();
+        pace = pace();
+        var left = left();
         announce("Experiment " + number + (planned.isEmpty() ? "" : " of " + planned.size()) + ": " + scenario
                 + (left.isEmpty() ? "" : " (" + left + ")"));
     }
@@ -81,7 +90,7 @@ public final class RunProgress implements Progress, ResultListener {
     /** Starts a trial of a gated run. How many will follow is not known. */
     public void nextInRound(String scenario, int trial, String version) {
         round = "round " + trial + ", " + version;
-        left = "";
+        pace = OptionalDouble.empty();
         firstTrial = trial == 1 ? Optional.of(new ArrayList<>()) : Optional.empty();
         announce("Experiment of " + round + ": " + scenario);
     }
@@ -100,7 +109,7 @@ public final class RunProgress implements Progress, ResultListener {
     /** Starts a repeat of {@code --try-fix}. */
     public void nextWithFix() {
         round = "with the fix";
-        left = "";
+        pace = OptionalDouble.empty();
     }
 
     private void announce(String line) {
@@ -115,17 +124,33 @@ public final class RunProgress implements Progress, ResultListener {
         current = Duration.ZERO;
     }
 
-    /** The usual duration of the remaining scenarios, scaled by the speed so far. */
-    private String remaining() {
-        var usual = planned.stream()
+    /** The usual duration of the current scenario and the later ones. */
+    private Duration toCome() {
+        return planned.stream()
                 .reduce(Duration.ZERO, Duration::plus)
                 .minus(past)
                 .minus(skipped);
-        if (usual.isNegative() || usual.isZero() || (past.isZero() && trials == 0)) {
+    }
+
+    /** The speed so far counts only with its share of the run. Otherwise one early repetition would be expected of every scenario. */
+    private OptionalDouble pace() {
+        var toCome = toCome().toMillis();
+        if (toCome <= 0 || (past.isZero() && trials == 0)) {
+            return OptionalDouble.empty();
+        }
+        var assumed = trials == 0 ? 0 : toCome;
+        return OptionalDouble.of(
+                (clock.since(began).toMillis() + (double) assumed * trials) / (past.toMillis() + assumed));
+    }
+
+    /** It falls while the current scenario runs, and stands still once that is overdue. */
+    private String left() {
+        if (pace.isEmpty()) {
             return "";
         }
-        var pace = past.isZero() ? trials : (double) clock.since(began).toMillis() / past.toMillis();
-        return DurationText.roughly(Duration.ofMillis(Math.round(usual.toMillis() * pace))) + " left";
+        var spent = Math.min(clock.since(currentBegan).toMillis(), current.toMillis() * pace.getAsDouble());
+        var millis = Math.round(toCome().toMillis() * pace.getAsDouble() - spent);
+        return millis <= 0 ? "" : DurationText.roughly(Duration.ofMillis(millis)) + " left";
     }
 
     /** Starts a trial. */
@@ -169,7 +194,7 @@ public final class RunProgress implements Progress, ResultListener {
             return begin(what, Duration.ZERO);
         }
         // The name comes last, because a narrow terminal shortens the live line.
-        var position = Stream.of(round.isEmpty() && planned.size() > 1 ? number + "/" + planned.size() : "", left)
+        var position = Stream.of(round.isEmpty() && planned.size() > 1 ? number + "/" + planned.size() : "", left())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
         return progress.beginQuietly((position.isEmpty() ? "" : "[" + position + "] ") + what, experiment);

@@ -45,7 +45,7 @@ class RunProgressTest {
     }
 
     @Test
-    void theEstimateFollowsThePaceOfTheEarlierExperiments() {
+    void theEstimateFollowsThePaceOnlyForItsShareOfTheRun() {
         var progress = progress(false, true, 1, MINUTE, MINUTE, Duration.ofMinutes(8));
         // The testbed is created.
         time.pass(Duration.ofMinutes(15));
@@ -57,8 +57,8 @@ class RunProgressTest {
         assertThat(lines())
                 .containsExactly(
                         "Experiment 1 of 3: A.a (10 min left)",
-                        "Experiment 2 of 3: B.b (18 min left)",
-                        "Experiment 3 of 3: C.c (12 min left)");
+                        "Experiment 2 of 3: B.b (10 min left)",
+                        "Experiment 3 of 3: C.c (9 min left)");
     }
 
     @Test
@@ -126,5 +126,32 @@ class RunProgressTest {
         progress.endOfRoundTrial(decided);
         progress.endOfRoundTrial(decided);
         assertThat(lines()).containsExactly(line);
+    }
+
+    @Test
+    void theTimeLeftFallsDuringAnExperimentUntilThatIsOverdue() {
+        var progress = progress(true, false, 1, Duration.ofMinutes(5), Duration.ofMinutes(4));
+        progress.next("B.b", Duration.ofMinutes(5));
+        progress.at(held(Trial.ONLY).began().setting());
+
+        for (var phase = 0; phase < 3; phase++) {
+            time.pass(Duration.ofMinutes(3));
+            progress.beginQuietly("wait", "").close();
+        }
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains("left"))
+                .extracting(line -> line.substring(line.indexOf("[1/2"), line.indexOf(']') + 1))
+                .containsExactly("[1/2, 6 min left]", "[1/2, 4 min left]", "[1/2, 4 min left]");
+    }
+
+    @Test
+    void anUnknownNumberOfTrialsIsEstimatedFromThePaceAlone() {
+        var progress = progress(false, true, 0, MINUTE, Duration.ofMinutes(4));
+        progress.next("A.a", MINUTE);
+        time.pass(Duration.ofMinutes(3));
+        progress.next("B.b", Duration.ofMinutes(4));
+
+        assertThat(lines()).containsExactly("Experiment 1 of 2: A.a", "Experiment 2 of 2: B.b (12 min left)");
     }
 }
