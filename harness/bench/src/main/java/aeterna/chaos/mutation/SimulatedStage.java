@@ -22,6 +22,7 @@ final class SimulatedStage implements RoundStage {
     private final Map<StackVersion, List<History>> histories =
             Map.of(StackVersion.RELEASE, new ArrayList<>(), StackVersion.REFERENCE, new ArrayList<>());
     private final Map<String, String> pending = new TreeMap<>();
+    private final List<String> doubts = new ArrayList<>();
     private StackVersion deployed = StackVersion.RELEASE;
     private Duration elapsed = Duration.ZERO;
 
@@ -58,6 +59,16 @@ final class SimulatedStage implements RoundStage {
     @Override
     public StackVersion deployed() {
         return deployed;
+    }
+
+    @Override
+    public void inDoubt(String experiment, String doubt) {
+        doubts.add(experiment + ": " + doubt);
+    }
+
+    /** The reasons for further rounds, in order. */
+    List<String> doubts() {
+        return doubts;
     }
 
     @Override

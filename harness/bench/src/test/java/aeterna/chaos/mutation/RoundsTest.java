@@ -208,4 +208,29 @@ class RoundsTest {
         assertThat(run(paired, SHORT, 99).exitCode()).isOne();
         assertThat(order).hasSize(14);
     }
+
+    @Test
+    void aFurtherRoundNamesTheTimeThatIsInDoubt() {
+        seconds.put("short1", 13L);
+
+        run(baseline, BOTH, 99);
+
+        assertThat(stage.doubts()).containsExactly("short: recoveryTime: 10 s became 13 s, and the margin is 3 s");
+    }
+
+    @Test
+    void theSecondRoundOfAnUnchangedReleaseIsExplained() {
+        run(paired, SHORT, 99);
+
+        assertThat(stage.doubts()).containsExactly("short: a pass needs 2 rounds that can be compared");
+    }
+
+    @Test
+    void aFailedGateAnnouncesNoDoubts() {
+        seconds.putAll(Map.of("short", 40L, "long", 13L));
+
+        run(baseline, BOTH, 99);
+
+        assertThat(stage.doubts()).isEmpty();
+    }
 }

@@ -23,7 +23,7 @@ final class ExperimentTrials {
     private Duration cost;
     private Duration spent = Duration.ZERO;
     private boolean stuck;
-    private boolean decided;
+    private List<String> doubts;
     private boolean failed;
 
     ExperimentTrials(String name, Duration usually, RoundRules rules, RoundStage stage) {
@@ -49,6 +49,11 @@ final class ExperimentTrials {
     /** Whether it fails the gate. */
     boolean failed() {
         return failed;
+    }
+
+    /** Why it gets a trial in that round; empty if the round has begun already, or the number of trials is fixed. */
+    List<String> doubts(int round, boolean gateFailed) {
+        return rules.sequential() && round > begun() && open(gateFailed) ? doubts : List.of();
     }
 
     List<History> ofRelease() {
@@ -90,7 +95,7 @@ final class ExperimentTrials {
         }
         // A pair is always completed, so that neither version's result decides whether the other one counts.
         return round <= begun()
-                || (!decided
+                || (!doubts.isEmpty()
                         && round <= Trial.MOST
                         && spent.compareTo(rules.trialBudget().orElseThrow()) < 0);
     }
@@ -143,7 +148,7 @@ final class ExperimentTrials {
                 .map(reference -> rules.policy().against(reference.name(), attempts.get(StackVersion.REFERENCE)))
                 .orElse(rules.policy());
         var all = Series.of(ofRelease());
-        decided = all.stream().allMatch(policy::decided);
+        doubts = all.stream().flatMap(series -> policy.doubts(series).stream()).toList();
         failed = all.stream().anyMatch(policy::fails);
     }
 }

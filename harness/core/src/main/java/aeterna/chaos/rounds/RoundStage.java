@@ -21,6 +21,9 @@ public interface RoundStage {
         return false;
     }
 
+    /** Tells the user why an experiment is about to get another round. */
+    void inDoubt(String experiment, String doubt);
+
     /** Replaces the deployed version. */
     void deploy(StackVersion version);
 

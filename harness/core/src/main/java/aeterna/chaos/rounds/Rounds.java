@@ -34,6 +34,7 @@ public final class Rounds {
         experiments.forEach(this::report);
         for (var round = 1; round <= Trial.MOST && remaining().anyMatch(one -> one.open(failed())); round++) {
             experiments.sort(Comparator.comparing(ExperimentTrials::cost));
+            announceDoubts(round);
             var versions = rules.versions(round);
             for (var version : versions) {
                 // The release's first trial gives a verdict by itself. A later one is of use only with the other half
@@ -44,6 +45,12 @@ public final class Rounds {
             runOn(StackVersion.RELEASE, round, false);
         }
         experiments.forEach(this::report);
+    }
+
+    private void announceDoubts(int round) {
+        remaining()
+                .forEach(experiment ->
+                        experiment.doubts(round, failed()).forEach(doubt -> stage.inDoubt(experiment.name(), doubt)));
     }
 
     private void runOn(StackVersion version, int round, boolean otherFollows) {

@@ -135,6 +135,12 @@ public final class ScenarioRuns {
         progress.endOfRoundTrial(last && measured() == StackVersion.RELEASE);
     }
 
+    void inDoubt(String experiment, String doubt) {
+        console.layout()
+                .paragraph("Still in doubt: " + experiment + ", " + doubt)
+                .forEach(console.out()::println);
+    }
+
     /** Makes later scenarios test that version. */
     public void use(StackVersion version) {
         if (version == deployed()) {

@@ -36,6 +36,11 @@ public record SessionStage(
     }
 
     @Override
+    public void inDoubt(String experiment, String doubt) {
+        runs.inDoubt(experiment, doubt);
+    }
+
+    @Override
     public void deploy(StackVersion version) {
         runs.use(version);
     }

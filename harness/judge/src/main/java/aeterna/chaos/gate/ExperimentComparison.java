@@ -30,11 +30,13 @@ final class ExperimentComparison {
     final List<GateResult.GatedTime> times = new ArrayList<>();
     final List<SideBySide> figures = new ArrayList<>();
 
+    /** What further trials could decide. The lines lack the experiment's name. */
+    final List<String> doubts = new ArrayList<>();
+
     private final Series series;
     private final SlowdownTolerance tolerance;
     private final boolean paired;
     private final List<History> measured;
-    private boolean needsTrials;
     private boolean exhausted;
 
     /** @param origin says whether a deviation is new */
@@ -111,9 +113,10 @@ final class ExperimentComparison {
                 && worse.isEmpty()
                 && unproven.isEmpty()
                 && reference.stream().noneMatch(ExperimentComparison::shortOfCpu)) {
-            needsTrials = true;
-            unproven.add(line("only the release was short of CPU, in " + ofRelease + " of "
-                    + series.counted().size() + " attempts"));
+            var shortage = "only the release was short of CPU, in " + ofRelease + " of "
+                    + series.counted().size() + " attempts";
+            doubts.add(shortage);
+            unproven.add(line(shortage));
         }
     }
 
@@ -155,8 +158,10 @@ final class ExperimentComparison {
             figures.addAll(levels.figures(series.scenario()));
         }
         var givenUp = pairs.lacking().size() >= MOST_LACKING;
-        if (sound && (count < ReferenceTrials.LEAST_PAIRS || (givenUp && needsTrials))) {
-            needsTrials = true;
+        if (sound && (count < ReferenceTrials.LEAST_PAIRS || (givenUp && !doubts.isEmpty()))) {
+            if (doubts.isEmpty()) {
+                doubts.add("a pass needs " + ReferenceTrials.LEAST_PAIRS + " rounds that can be compared");
+            }
             unproven.add(line("too few trials could be compared with the reference (" + count + ")"
                     + pairs.lacking().stream()
                             .findFirst()
@@ -200,7 +205,7 @@ final class ExperimentComparison {
 
     /** Whether the experiment needs no further trial. No trial undoes a result that is not as expected. */
     boolean decided() {
-        return !needsTrials || !worse.isEmpty() || !series.asExpected() || exhausted;
+        return doubts.isEmpty() || !worse.isEmpty() || !series.asExpected() || exhausted;
     }
 
     private void checkPromises(String origin) {
@@ -305,7 +310,9 @@ final class ExperimentComparison {
     }
 
     void add(ComparisonState state, String text) {
-        needsTrials |= state != ComparisonState.FINE;
+        if (state != ComparisonState.FINE) {
+            doubts.add(text);
+        }
         if (state == ComparisonState.WORSE) {
             worse.add(line(text));
         } else if (state == ComparisonState.SUSPICIOUS) {

@@ -79,6 +79,12 @@ public record GatePolicy(
         return comparison(series).decided();
     }
 
+    /** The times and rates for which an experiment needs further trials, one line each; empty if it is {@link #decided}. */
+    public List<String> doubts(Series series) {
+        var comparison = comparison(series);
+        return comparison.decided() ? List.of() : List.copyOf(comparison.doubts);
+    }
+
     /** Whether an experiment fails the gate. */
     public boolean fails(Series series) {
         return !comparison(series).worse.isEmpty()
