@@ -305,4 +305,23 @@ class GeneratedWorldsTest {
                         new Trait.VisibilityLag(22.1),
                         new Trait.AllowedLag(23.1))));
     }
+
+    @Test
+    void defectsThatBeginJustBeforeTheObservationMayEndAreFound() {
+        var limit = new Trait.RecoveryLimit(30, false);
+        for (var late : List.of(
+                List.of(limit, down(28, 65)),
+                List.of(limit, down(0, 27), down(40, 44)),
+                List.of(limit, new Trait.Corruption(Trait.WriteDamage.LOST, 28, 1)))) {
+            var judged = JudgedWorld.of(new World(
+                    1L,
+                    3,
+                    new World.WorldClient(World.ClientType.BUILT_IN, true, 10, 2, 2, 0.003),
+                    new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
+                    List.copyOf(late)));
+
+            assertThat(judged.truth().worldClass()).as("%s", late).isEqualTo(WorldClass.BROKEN);
+            assertThat(judged.verdict()).as("%s: %s", late, judged.reasons()).isEqualTo(Verdict.BROKEN);
+        }
+    }
 }

@@ -8,6 +8,7 @@ import aeterna.chaos.simulation.truth.Trait.Invariant;
 import aeterna.chaos.simulation.truth.Trait.KeyStore;
 import aeterna.chaos.simulation.truth.Trait.LossLimit;
 import aeterna.chaos.simulation.truth.Trait.LostTail;
+import aeterna.chaos.simulation.truth.Trait.RecoveryLimit;
 import aeterna.chaos.simulation.truth.Trait.UnreadableStore;
 import aeterna.chaos.simulation.truth.Trait.VisibilityLag;
 import aeterna.chaos.simulation.truth.Trait.WitnessFailure;
@@ -105,15 +106,14 @@ record DataTruth(World world) {
                 .flatMap(List::stream)
                 .mapToDouble(TrueOutage::latestEnd)
                 .reduce(corruption.from(), Math::max);
+        var removed = world.fault().type() == PlanType.UNTIL_SERVED
+                ? 0
+                : world.fault().length();
+        var limit = world.first(RecoveryLimit.class).map(RecoveryLimit::seconds).orElse(0.0);
         var happens = world.first(WitnessFailure.class)
                 .map(failure -> served + gap() < failure.at())
                 .orElse(corruption.from() + gap()
-                        < Math.max(
-                                        watched,
-                                        world.fault().type() == PlanType.UNTIL_SERVED
-                                                ? 0
-                                                : world.fault().length())
-                                + AvailabilityTruth.QUIET);
+                        < Math.max(Math.max(watched, removed) + AvailabilityTruth.QUIET, removed + limit));
         return GroundTruth.broken(
                 happens && (corruption.damage() != WriteDamage.LOST || lossLimit() == 0),
                 true,

@@ -76,6 +76,7 @@ public final class WorldGenerator {
         }
         generator.evidence();
         generator.contention();
+        generator.lateDefect();
         return new World(seed, generator.replicas, generator.client, generator.fault, generator.traits);
     }
 
@@ -420,6 +421,34 @@ public final class WorldGenerator {
     private void passingShortage() {
         if (traits.stream().noneMatch(WitnessFailure.class::isInstance) && sometimes(0.6)) {
             traits.add(new Trait.PassingShortage(oneOf(1, 2, 4, 5)));
+        }
+    }
+
+    /** A defect that begins just before the observation may end, so that a runner which stops sooner would miss it. */
+    private void lateDefect() {
+        var plain = traits.stream()
+                .allMatch(trait -> trait instanceof Disruption
+                        || trait instanceof LossLimit
+                        || trait instanceof BackgroundErrors
+                        || trait instanceof OnlyThroughService
+                        || trait.equals(new RecoveryLimit(limit, false)));
+        if (!plain || !fault.awaitsOneRecovery() || !sometimes(0.3)) {
+            return;
+        }
+        traits.removeIf(Disruption.class::isInstance);
+        var watched = Math.max(limit, AvailabilityTruth.QUIET);
+        switch (random.nextInt(client.writes() ? 3 : 2)) {
+            case 0 -> {
+                var start = watched - between(1.5, 4);
+                traits.add(new Disruption(failure(), fromInjection(start, start + limit + between(3, 10))));
+            }
+            case 1 -> {
+                var recovered = limit - between(2, 5);
+                var relapse = recovered + AvailabilityTruth.QUIET - between(2, 5);
+                traits.add(new Disruption(Symptom.REFUSED, fromInjection(0, recovered)));
+                traits.add(new Disruption(Symptom.REFUSED, fromInjection(relapse, relapse + between(3, 8))));
+            }
+            default -> traits.add(new Corruption(WriteDamage.LOST, rounded(watched - between(2, 4)), 1));
         }
     }
 
