@@ -16,10 +16,17 @@ public final class PreviousExperiment {
     private long observedUntil;
     private boolean waitedInVain;
     private boolean hadSpareCpu;
+    private boolean sameDeployment;
 
     /** Another version of the stack needs its own baseline. */
     public synchronized void forgetClients() {
         served = Set.of();
+        sameDeployment = false;
+    }
+
+    /** Whether there was one on this deployment, so that the start of the stack and of the harness is over. */
+    synchronized boolean sameDeployment() {
+        return sameDeployment;
     }
 
     synchronized void waitWasInVain() {
@@ -37,6 +44,7 @@ public final class PreviousExperiment {
     }
 
     synchronized void ended(History history) {
+        sameDeployment = true;
         // An attempt that only lowered the rates has not waited long enough to show that the shortage lasts.
         if (!history.metShortageWith(RunEvent.ShortageResponse.LOWER)) {
             hadSpareCpu = history.first(RunEvent.CpuShortage.class).isEmpty();

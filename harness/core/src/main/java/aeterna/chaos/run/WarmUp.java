@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** Waits until clients that have just started can measure a fault. */
 record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorder notes, RunGuard guard) {
@@ -53,7 +54,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
         // A surge must not have its effect before the fault.
         if (!experiment.hasSurge()) {
             guard.until(
-                    timeout(!load.mayFall() && previous.hadSpareCpu() ? PASSING_SHORTAGE : START_UP),
+                    timeout(waitForSpareCpu(started, previous)),
                     () -> shortage().map(WarmUp::isNotWorthWaitingFor).orElse(true));
         }
         requireSpareCpu();
@@ -66,6 +67,16 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
                         .filter(served -> !served.hasBaseline())
                         .map(this::unserved)
                         .findFirst());
+    }
+
+    /** After an earlier attempt, only the clients are starting, and the baseline has covered a part of that. */
+    private Duration waitForSpareCpu(long started, PreviousExperiment previous) {
+        if (!load.mayFall() && previous.hadSpareCpu()) {
+            return PASSING_SHORTAGE;
+        }
+        return previous.sameDeployment()
+                ? ObjectUtils.max(Duration.ZERO, START_UP.minus(time.since(started)))
+                : START_UP;
     }
 
     private Optional<RunEvent.CpuShortage> shortage() {

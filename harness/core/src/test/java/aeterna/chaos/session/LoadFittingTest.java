@@ -29,6 +29,7 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.RateCut;
 import aeterna.chaos.workload.Workload;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -291,5 +292,21 @@ class LoadFittingTest {
         rig.fault.using(0.3);
         assertThat(run(0.7, same -> same).verdict()).isEqualTo(Verdict.HELD);
         assertThat(rates()).isEqualTo("100 50");
+    }
+
+    @Test
+    void onlyTheFirstAttemptWaitsForTheStackToStart() {
+        run(3, same -> same);
+
+        assertThat(rates()).isEqualTo("100 50 25");
+        assertThat(release.subList(0, 2))
+                .extracting(LoadFittingTest::warmUpSeconds)
+                .containsExactly(30L, 20L);
+    }
+
+    private static long warmUpSeconds(History attempt) {
+        var end = attempt.last(RunEvent.CpuShortage.class).orElseThrow().at();
+        return Duration.ofNanos(end - attempt.began(Phase.WARM_UP).orElseThrow())
+                .toSeconds();
     }
 }
