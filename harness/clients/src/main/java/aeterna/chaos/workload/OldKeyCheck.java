@@ -263,6 +263,11 @@ final class OldKeyCheck implements Workload.Running {
         return lost.stream().anyMatch(wrong -> wrong.key().acknowledged() < moment);
     }
 
+    /** Whether keys had a wrong answer, and are not known to be lost yet. */
+    synchronized boolean awaitsKeys() {
+        return !doubtful.isEmpty();
+    }
+
     synchronized boolean readAll() {
         return progress() == total;
     }

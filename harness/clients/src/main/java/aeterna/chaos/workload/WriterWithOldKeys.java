@@ -1,6 +1,8 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Ledger;
+import java.io.IOException;
 import java.util.List;
 
 /** A client whose read-back continues with its old keys. Thread-safe. */
@@ -9,6 +11,8 @@ final class WriterWithOldKeys implements Workload.Running {
     private final WrittenData data;
     private final OldKeyCheck check;
     private volatile boolean ownRead;
+    private volatile boolean ownUnreadable;
+    private volatile boolean givenUp;
 
     WriterWithOldKeys(Workload.Running part, WrittenData data, OldKeyCheck check) {
         this.part = part;
@@ -32,18 +36,32 @@ final class WriterWithOldKeys implements Workload.Running {
     @Override
     public List<Entry.ReadBack> readBack() throws Exception {
         if (ownRead) {
-            return check.readBack();
+            return givenUp ? List.of() : readOldKeys();
         }
         var own = part.readBack();
         if (!part.mayFindMore()) {
+            ownUnreadable = own.stream().anyMatch(read -> read.copies().containsValue(Ledger.UNREADABLE));
             ownRead = true;
         }
         return own;
     }
 
+    /**
+     * A store whose new records have stayed unreadable has had its time to recover. Old keys that only return errors then get no
+     * retries. They stay unread, which never passes.
+     */
+    private List<Entry.ReadBack> readOldKeys() throws Exception {
+        try {
+            return check.readBack();
+        } catch (IOException unreadable) {
+            givenUp = ownUnreadable && !check.awaitsKeys();
+            throw unreadable;
+        }
+    }
+
     @Override
     public boolean mayFindMore() {
-        return !ownRead || check.mayFindMore();
+        return !ownRead || (!givenUp && check.mayFindMore());
     }
 
     /** Finishing the own keys counts, so that the wait for them does not use up the time that shows a loss of old keys. */

@@ -13,6 +13,7 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fault.OneShotFault;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
@@ -20,6 +21,7 @@ import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.workload.Connector;
+import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;
 import aeterna.chaos.workload.Workload;
@@ -274,5 +276,28 @@ class OldDataTest {
         };
         return rig.runner(new FakeTestbed(rig.machines, Set.of(Capability.CHANGES, Capability.MACHINE_FREEZE)))
                 .run(experiment().inject(fault.holdFor(ofSeconds(5))));
+    }
+
+    @Test
+    void oldKeysThatOnlyReturnErrorsAreNotAwaitedAfterUnreadableNewOnes() {
+        var first = sound();
+
+        var result = run(() -> {
+            failing.add(first.get(50));
+            rows.put(
+                    rows.keySet().stream()
+                            .filter(key -> !first.contains(key))
+                            .findFirst()
+                            .orElseThrow(),
+                    Ledger.UNREADABLE);
+        });
+
+        var history = result.history();
+        assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(history.last(LedgerEvent.OldKeysRead.class).orElseThrow().unread())
+                .isPositive();
+        assertThat(Duration.ofNanos(history.began(Phase.EVIDENCE).orElseThrow()
+                        - history.began(Phase.READ_BACK).orElseThrow()))
+                .isLessThan(LedgerReader.LAG.plusSeconds(5));
     }
 }
