@@ -148,7 +148,7 @@ public final class RunProgress implements Progress, ResultListener {
         if (pace.isEmpty()) {
             return "";
         }
-        var spent = Math.min(clock.since(currentBegan).toMillis(), current.toMillis() * pace.getAsDouble());
+        var spent = Math.min((double) clock.since(currentBegan).toMillis(), current.toMillis() * pace.getAsDouble());
         var millis = Math.round(toCome().toMillis() * pace.getAsDouble() - spent);
         return millis <= 0 ? "" : DurationText.roughly(Duration.ofMillis(millis)) + " left";
     }

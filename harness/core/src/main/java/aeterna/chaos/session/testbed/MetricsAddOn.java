@@ -41,7 +41,7 @@ public record MetricsAddOn(ManifestTemplates addOns, Function<Progress, Image> s
         ensureOn(testbed, progress, time, () -> {});
     }
 
-    /** @param meanwhile runs in any case, and before the wait: the server idles for most of its start */
+    /** The same, with other work before the wait, because the server idles for most of its start. That work runs in any case. */
     public void ensureOn(Testbed testbed, Progress progress, Timekeeper time, Runnable meanwhile) {
         testbed.requireDisposable();
         var cluster = testbed.cluster();
