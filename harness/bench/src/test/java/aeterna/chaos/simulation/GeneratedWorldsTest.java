@@ -324,4 +324,36 @@ class GeneratedWorldsTest {
             assertThat(judged.verdict()).as("%s: %s", late, judged.reasons()).isEqualTo(Verdict.BROKEN);
         }
     }
+
+    @Test
+    void aRelapseThatBlocksJustBeforeTheNextInjectionDoesNotRestartTheClock() {
+        assertRightVerdict(new World(
+                41250584L,
+                2,
+                new World.WorldClient(World.ClientType.BUILT_IN, false, 1, 2, 2, 0.003),
+                new World.FaultPlan(
+                        World.PlanType.SCHEDULE,
+                        List.of(new World.PlanStep(0, 0, false), new World.PlanStep(17, 44, false))),
+                List.of(
+                        new Trait.RecoveryLimit(30, false),
+                        down(0, 6),
+                        new Trait.Disruption(
+                                Trait.Symptom.BLOCKED,
+                                new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 15.1, 32.8)))));
+    }
+
+    @Test
+    void keysMayBeMissingWithinTheAllowedLag() {
+        assertRightVerdict(new World(
+                41250573L,
+                1,
+                new World.WorldClient(World.ClientType.BUILT_IN, true, 10, 2, 2, 0.003),
+                new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
+                List.of(
+                        new Trait.RecoveryLimit(20, false),
+                        new Trait.ErrorRateLimit(0.05),
+                        new Trait.AllowedLag(20.6),
+                        new Trait.Disruption(
+                                Trait.Symptom.NOT_FOUND, new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, 12)))));
+    }
 }

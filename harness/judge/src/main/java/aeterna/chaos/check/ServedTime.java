@@ -6,6 +6,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -40,6 +41,8 @@ public final class ServedTime {
 
     /** Stray errors that need the budget of more windows than this may be a disruption that is too faint to prove. */
     private static final int DOUBTFUL_WINDOWS = 3;
+
+    private static final Duration CLEARLY_LONGER = Duration.ofMillis(250);
 
     /**
      * A disruption.
@@ -237,6 +240,24 @@ public final class ServedTime {
 
     public Outages requests() {
         return requests;
+    }
+
+    /**
+     * Whether a disruption that became evident after that moment had begun before it. Its first request had then waited clearly longer
+     * than any that was served.
+     */
+    boolean wasBlockedAt(long moment) {
+        return disruptions.stream()
+                .filter(each -> each.began() >= moment && each.bad().get(0).sent() < moment)
+                .anyMatch(each -> moment - each.bad().get(0).sent() > slowestBefore(moment) + CLEARLY_LONGER.toNanos());
+    }
+
+    private long slowestBefore(long moment) {
+        return requests.due(Long.MIN_VALUE + 1, moment).stream()
+                .filter(op -> op.ok() && op.ended() < moment)
+                .mapToLong(op -> op.ended() - op.sent())
+                .max()
+                .orElse(0);
     }
 
     List<Unserved> disruptions() {

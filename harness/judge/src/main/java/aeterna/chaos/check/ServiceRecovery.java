@@ -56,7 +56,7 @@ record ServiceRecovery(
         var from = events.get(0).at();
         var ending = Ending.RECOVERED;
         for (var event : events.subList(1, events.size())) {
-            var continues = false;
+            var continues = !event.removal() && clients.stream().anyMatch(served -> served.wasBlockedAt(event.at()));
             for (var disruption : disruptions(clients, from, event.at())) {
                 if (disruption.confirmed() <= event.at()) {
                     continue;

@@ -1,6 +1,7 @@
 package aeterna.chaos.simulation.truth;
 
 import aeterna.chaos.simulation.truth.Trait.ActivePeriod;
+import aeterna.chaos.simulation.truth.Trait.AllowedLag;
 import aeterna.chaos.simulation.truth.Trait.Anchor;
 import aeterna.chaos.simulation.truth.Trait.Disruption;
 import aeterna.chaos.simulation.truth.Trait.EmptyReplica;
@@ -85,6 +86,9 @@ record TrueOutage(WorldClient client, Symptom symptom, double from, double until
         var step = world.fault().steps().get(period.step());
         var from = period.from()
                 + (period.anchor() == Anchor.REMOVAL ? world.fault().end(step) : step.at());
+        // The keys of a young run are all within a long allowance for lag.
+        var lag = world.first(AllowedLag.class).filter(any -> least && disruption.symptom() == Symptom.NOT_FOUND);
+        var certainFrom = lag.map(allowed -> allowed.seconds() / OLD_KEYS).orElse(from);
         var until = period.until()
                 + (period.anchor() == Anchor.INJECTION
                         ? step.at()
@@ -101,20 +105,21 @@ record TrueOutage(WorldClient client, Symptom symptom, double from, double until
             return Stream.of(new TrueOutage(
                             world.client(),
                             disruption.symptom(),
-                            from,
+                            Math.max(from, certainFrom),
                             least ? until - 2 * cycle : until,
                             share * hit,
                             share < 1))
-                    .filter(outage -> outage.share() > 0);
+                    .filter(outage -> outage.share() > 0 && certainFrom <= Math.max(from, outage.until()));
         }
         return DoubleStream.iterate(
                         from,
                         start -> share > 0 && start < Math.min(until, from + LONGEST_FLAPPING),
                         start -> start + on + period.off())
+                .filter(start -> Math.min(until, start + on) > certainFrom)
                 .mapToObj(start -> new TrueOutage(
                         world.client(),
                         disruption.symptom(),
-                        start,
+                        Math.max(start, certainFrom),
                         Math.min(until, start + on),
                         share,
                         share < 1 && (disruption.random() || exposure < 1)));
