@@ -8,7 +8,6 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Finds the log lines that are new since the fault. It reads the logs once, after the clients have stopped. */
 public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) {
@@ -133,9 +133,9 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
         return Diagnostic.LogLine.shape(cut(StructuredLogLine.readable(line.text())));
     }
 
-    /** Without control characters. */
+    /** Without control characters. A long line loses its middle, because its message often follows times and addresses. */
     private static String cut(String text) {
         var plain = text.replaceAll("\\p{Cntrl}", " ").strip();
-        return Words.shortened(plain, LINE_LENGTH);
+        return StringUtils.abbreviateMiddle(plain, "…", LINE_LENGTH);
     }
 }

@@ -126,8 +126,8 @@ public sealed interface RunEvent extends Entry {
         public String statement() {
             return String.format(
                             Locale.ROOT,
-                            "%.1f of the host's %d CPUs were idle before the fault; with the fault and a failover, this load needs"
-                                    + " about %d CPUs",
+                            "%.1f of the host's %d CPUs were idle before the fault; with the fault and a failover, the host needs"
+                                    + " about %d",
                             idle,
                             cpus,
                             needed)

@@ -6,6 +6,7 @@ import aeterna.chaos.audit.kubernetes.pods.Remedies;
 import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Collections;
 import java.util.List;
@@ -147,8 +148,9 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
             return Optional.empty();
         }
         return container().map(container -> {
-            var kept = "Service " + hop.service() + " kept sending requests to a pod of " + workload.title()
-                    + " that did not serve them";
+            var kept = "Service " + hop.service() + " kept sending requests to "
+                    + Words.first(2, hit.stream().map(PodLife::name).toList()) + " of " + workload.title()
+                    + ", which did not serve them";
             var place = ProbeFixes.place(Optional.of(container), READINESS);
             var probe = ContainerProbe.of(container, READINESS);
             var failed = hit.stream()
@@ -178,10 +180,8 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                                 "unreachable-endpoint",
                                 workload,
                                 kept + ". The pod stayed Ready during the network fault.")
-                        .advising(
-                                failure.wasAnswered()
-                                        ? "Use a readiness probe that fails while the pod cannot reach the peers that it needs."
-                                        : "Let the callers or a proxy time out and retry on another pod.");
+                        .advising("Use a readiness probe that fails while the pod cannot reach the peers that it needs."
+                                + " If callers cannot reach the pod, let them time out and retry on another one.");
             }
             return (probe.isEmpty()
                             ? FoundCause.of(

@@ -38,7 +38,11 @@ public final class BudgetSelectorRules {
                     .advising(
                             "Run three voters, then add a PodDisruptionBudget with maxUnavailable: 1.",
                             QuorumRules.electsLeader(pods) && pods.voters() == 2)
-                    .at(pods.object(), pods.name(), "all " + pods.replicas() + " pods can be evicted at once");
+                    .at(
+                            pods.object(),
+                            pods.name(),
+                            (pods.replicas() == 2 ? "both" : "all " + pods.replicas())
+                                    + " pods can be evicted at once");
         }
     }
 
