@@ -56,7 +56,7 @@ class WordsTest {
             Map.entry("Lookout", "StatusCollector"),
             Map.entry("Machinery", "TargetResolver"),
             Map.entry("NodesStruck", "NodeFault"),
-            Map.entry("Surroundings", "RunContext"),
+            Map.entry("Surroundings", "AttemptContext"),
             Map.entry("Voidance", "InconclusiveException"),
             Map.entry("MissingProcessors", "CpuStarvation"),
             Map.entry("Happening", "TimelineEvent"),

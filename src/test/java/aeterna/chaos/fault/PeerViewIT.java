@@ -3,7 +3,7 @@ package aeterna.chaos.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.Reached;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.NodeStatus;
@@ -188,8 +188,8 @@ class PeerViewIT {
                         .isPresent();
     }
 
-    private static Attempt attempt(PodStatus from, PodStatus to) {
-        return Attempt.connect(new Place(from.node(), from.uid()), to.address(), PORT);
+    private static Dial attempt(PodStatus from, PodStatus to) {
+        return Dial.connect(new Place(from.node(), from.uid()), to.address(), PORT);
     }
 
     private Optional<PodStatus> pod(String name) {

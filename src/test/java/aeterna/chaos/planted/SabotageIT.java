@@ -27,9 +27,9 @@ import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.planted.Sabotaged.How;
+import aeterna.chaos.run.AttemptContext;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Result;
-import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Connector;
@@ -186,7 +186,7 @@ class SabotageIT {
                     time,
                     new Journal(folder.resolve("journal.jsonl"), time),
                     histories,
-                    new RunContext(setting, List.of(), List.of(), folder),
+                    new AttemptContext(setting, List.of(), List.of(), folder),
                     Progress.none());
             return runner.run(experiment);
         } finally {

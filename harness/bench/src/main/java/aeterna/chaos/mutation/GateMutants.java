@@ -15,7 +15,7 @@ import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.function.Consumer;

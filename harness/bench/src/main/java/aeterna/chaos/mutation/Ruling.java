@@ -4,7 +4,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -9,14 +9,14 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
+import aeterna.chaos.run.AttemptContext;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
-import aeterna.chaos.run.Repetition;
-import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.LoadLevel;
+import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.workload.RunLedger;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +124,7 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
                 List.of());
         try (histories) {
             var journal = Journal.inMemory(time);
-            var context = new RunContext(
+            var context = new AttemptContext(
                     setting,
                     List.of(),
                     List.of(),

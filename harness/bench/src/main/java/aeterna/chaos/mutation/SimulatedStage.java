@@ -7,7 +7,7 @@ import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.rounds.RoundStage;
 import aeterna.chaos.rounds.StackVersion;
-import aeterna.chaos.run.Repetition;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

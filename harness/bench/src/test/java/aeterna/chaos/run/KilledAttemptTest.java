@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.model.History;
 import aeterna.chaos.mutation.SimulatedRuns;
 import aeterna.chaos.mutation.When;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.io.TempDir;

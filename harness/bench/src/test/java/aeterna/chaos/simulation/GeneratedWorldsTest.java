@@ -344,7 +344,7 @@ class GeneratedWorldsTest {
 
     @Test
     void keysMayBeMissingWithinTheAllowedLag() {
-        assertRightVerdict(new World(
+        var judged = JudgedWorld.of(new World(
                 41250573L,
                 1,
                 new World.WorldClient(World.ClientType.BUILT_IN, true, 10, 2, 2, 0.003),
@@ -355,5 +355,8 @@ class GeneratedWorldsTest {
                         new Trait.AllowedLag(20.6),
                         new Trait.Disruption(
                                 Trait.Symptom.NOT_FOUND, new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, 12)))));
+
+        assertThat(judged.truth().worldClass()).isNotEqualTo(WorldClass.BROKEN);
+        assertThat(judged.verdict()).isEqualTo(Verdict.HELD);
     }
 }

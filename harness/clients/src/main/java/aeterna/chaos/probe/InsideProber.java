@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 record InsideProber(Probes probes) implements Prober {
     /** Sends one request per probe pod, which runs its attempts sequentially. */
     @Override
-    public List<ProbeResult> reach(List<Attempt> attempts) {
+    public List<ProbeResult> reach(List<Dial> attempts) {
         var results =
                 new ArrayList<>(Collections.nCopies(attempts.size(), new ProbeResult(Reached.ABSENT, Duration.ZERO)));
         for (var pod : probes.pods()) {
@@ -40,7 +40,7 @@ record InsideProber(Probes probes) implements Prober {
         return results;
     }
 
-    private static List<ConnectionAttempt> tries(ProbePod pod, List<Attempt> attempts) {
+    private static List<ConnectionAttempt> tries(ProbePod pod, List<Dial> attempts) {
         var answer = pod.ask(
                 "reach",
                 attempts.stream()

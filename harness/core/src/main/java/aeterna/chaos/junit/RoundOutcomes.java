@@ -1,9 +1,9 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.console.Console;
-import aeterna.chaos.model.results.Series;
 import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.wiring.Session;
 import java.time.Duration;
 import java.util.HashMap;

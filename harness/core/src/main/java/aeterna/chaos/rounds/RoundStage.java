@@ -1,7 +1,7 @@
 package aeterna.chaos.rounds;
 
 import aeterna.chaos.model.History;
-import aeterna.chaos.run.Repetition;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

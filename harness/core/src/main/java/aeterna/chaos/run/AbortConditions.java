@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Interrupts the run as soon as an abort condition fails, in any phase, even during an injection that hangs. Thread-safe. */
+/** Interrupts the attempt as soon as an abort condition fails, in any phase, even during an injection that hangs. Thread-safe. */
 final class AbortConditions {
     private final boolean none;
     private final CheckWatch watch;
@@ -29,7 +29,7 @@ final class AbortConditions {
     }
 
     /**
-     * Checks now, because the last background poll may be old. Call it on the run's thread.
+     * Checks now, because the last background poll may be old. Call it on the attempt's thread.
      *
      * @throws InterruptedException if a condition fails
      */
@@ -56,7 +56,7 @@ final class AbortConditions {
         }
     }
 
-    /** The condition that aborted the run, if any. */
+    /** The condition that aborted the attempt, if any. */
     synchronized Optional<String> because() {
         return Optional.ofNullable(because);
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs health checks, once or in the background. Background polling dates each change to within one interval, whatever the run is waiting
- * for. Thread-safe.
+ * Runs health checks, once or in the background. Background polling dates each change to within one interval, whatever the attempt is
+ * waiting for. Thread-safe.
  */
 final class CheckWatch {
     private final List<SteadyCheck> checks;
@@ -89,11 +89,11 @@ final class CheckWatch {
 
     private SteadyCheck.Look look(SteadyCheck check) throws InterruptedException {
         try {
-            return time.within(RunRecorder.LOOK, check::look);
+            return time.within(AttemptRecorder.LOOK, check::look);
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (Exception unseen) {
-            return new SteadyCheck.Look(false, "the check could not run: " + RunRecorder.said(unseen));
+            return new SteadyCheck.Look(false, "the check could not run: " + AttemptRecorder.said(unseen));
         }
     }
 }

@@ -13,6 +13,7 @@ import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.ClearMiss;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Judges the time limits during the run: reports a certain miss at once, and says when to stop waiting. */
+/** Judges the time limits during the attempt: reports a certain miss at once, and says when to stop waiting. */
 final class EarlyVerdict {
     /** A recovery is awaited for this many times its limit. */
     private static final int TIMES_THE_LIMIT = 3;
@@ -39,7 +40,7 @@ final class EarlyVerdict {
     private final Experiment experiment;
     private final Expectation expected;
     private final Timekeeper time;
-    private final RunRecorder notes;
+    private final AttemptRecorder notes;
     private final Progress progress;
 
     /** The promises about outages that are certainly BROKEN, each with the moment from which its time counts. */
@@ -55,7 +56,8 @@ final class EarlyVerdict {
 
     private long nextCheck = Long.MIN_VALUE;
 
-    EarlyVerdict(Experiment experiment, Expectation expected, Timekeeper time, RunRecorder notes, Progress progress) {
+    EarlyVerdict(
+            Experiment experiment, Expectation expected, Timekeeper time, AttemptRecorder notes, Progress progress) {
         this.experiment = experiment;
         this.expected = expected;
         this.time = time;

@@ -1,5 +1,6 @@
 package aeterna.chaos.run;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.check.ImplicitChecks;
@@ -11,11 +12,14 @@ import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Bound;
 import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.verdict.Judgement;
+import aeterna.chaos.verdict.LoadLevel;
 import aeterna.chaos.workload.RateCut;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
@@ -108,7 +112,7 @@ public final class Experiment {
         return with(next -> next.injectWhen = List.of(checks));
     }
 
-    /** The clients that send requests during the entire run. Required. */
+    /** The clients that send requests during the entire attempt. Required. */
     public Experiment under(Workload... clients) {
         return with(next -> next.workloads = List.of(clients));
     }
@@ -187,7 +191,7 @@ public final class Experiment {
         return promise(Stream.concat(promises.stream(), Stream.of(more)).toArray(Promise[]::new));
     }
 
-    /** Abort conditions. As soon as one of these checks fails, the runner removes the fault and ends the run as VOID. */
+    /** Abort conditions. As soon as one of these checks fails, the runner removes the fault and ends the attempt as VOID. */
     public Experiment abortUnless(SteadyCheck... checks) {
         return with(next -> next.abortUnless = List.of(checks));
     }
@@ -198,7 +202,7 @@ public final class Experiment {
     }
 
     /**
-     * The timeout of each wait in the run, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
+     * The timeout of each wait in the attempt, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
      * but clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.
      */
     public Experiment timeout(Duration limit) {
@@ -242,8 +246,8 @@ public final class Experiment {
     }
 
     /**
-     * The time limit of the entire run. When it is exceeded, the runner removes the fault and ends the run as VOID. The default is five
-     * times the timeout, plus the minimum fault duration, the linger time and the observation that the promises need.
+     * The time limit of the entire attempt. When it is exceeded, the runner removes the fault and ends the attempt as VOID. The default
+     * is five times the timeout, plus the minimum fault duration, the linger time and the observation that the promises need.
      */
     public Experiment budget(Duration limit) {
         return with(next -> next.budget = limit);
@@ -402,5 +406,15 @@ public final class Experiment {
     @Override
     public String toString() {
         return hypothesis;
+    }
+
+    Judgement judge(History history) {
+        return Judgement.of(promises(), waived(), safetyOnly(), history);
+    }
+
+    /** The CPUs that the host needs for the fault itself. */
+    @API(status = INTERNAL)
+    public double faultCpus() {
+        return fault().hostCpus();
     }
 }

@@ -2,7 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.model.Injected;
 
-/** What the phases of a run do with its fault: a single one, or a schedule. */
+/** What the phases of an attempt do with its fault: a single one, or a schedule. */
 interface FaultInProgress {
     /** What the fault would hit now, and its rollback. Changes nothing. */
     Injected preview() throws Exception;

@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 record FinalObservation(
         Experiment experiment,
         Timekeeper time,
-        RunRecorder notes,
-        RunGuard guard,
+        AttemptRecorder notes,
+        AttemptGuard guard,
         RunningClients clients,
         CheckWatch steadiness,
         BooleanSupplier givesUp) {
@@ -81,7 +81,8 @@ record FinalObservation(
         // An outage that lasts longer than this is BROKEN anyway.
         notes.insist(
                 "workload",
-                Collections.min(List.of(experiment.timeout(), clients.atLeastObserved(RunRecorder.CLEANUP_TIMEOUT))),
+                Collections.min(
+                        List.of(experiment.timeout(), clients.atLeastObserved(AttemptRecorder.CLEANUP_TIMEOUT))),
                 () -> (!served || clients.decided(moment)) && (steady || steadiness.steadySince(moment)));
     }
 }

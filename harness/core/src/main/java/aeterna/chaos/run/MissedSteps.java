@@ -18,11 +18,11 @@ final class MissedSteps {
 
     private final boolean skip;
     private final Timekeeper time;
-    private final RunRecorder notes;
+    private final AttemptRecorder notes;
     private final Set<Integer> skipped = new HashSet<>();
     private boolean stopped;
 
-    MissedSteps(SteppedFault schedule, Timekeeper time, RunRecorder notes) {
+    MissedSteps(SteppedFault schedule, Timekeeper time, AttemptRecorder notes) {
         this.skip = schedule.safetyOnly();
         this.time = time;
         this.notes = notes;
@@ -33,7 +33,7 @@ final class MissedSteps {
         return skip ? SKIP_AFTER : RunningSchedule.TIMEOUT;
     }
 
-    /** Skips the step, or stops the schedule. The run goes on, so that the stack recovers and its writes are read back. */
+    /** Skips the step, or stops the schedule. The attempt goes on, so that the stack recovers and its writes are read back. */
     void add(int step, Reason reason, String what) {
         if (skip && skipped.add(step)) {
             notes.record(new StepEvent.StepSkipped(time.nanos(), step, "step " + step + " " + what));
@@ -58,7 +58,7 @@ final class MissedSteps {
         if (!skip) {
             throw failed;
         }
-        return RunRecorder.said(failed);
+        return AttemptRecorder.said(failed);
     }
 
     void stop() {

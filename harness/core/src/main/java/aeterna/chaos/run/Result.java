@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  * @param because the reason for the verdict
  * @param findings one for each promise in the experiment's order, then the implicit checks that failed
  * @param history everything that was recorded
- * @param cause the exception that made the run VOID, if any
+ * @param cause the exception that made the attempt VOID, if any
  */
 @API(status = STABLE)
 public record Result(

@@ -1,7 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 
 /** Hears of a runner's results as soon as they are known. */
 public interface ResultListener {

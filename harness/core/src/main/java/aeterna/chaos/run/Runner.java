@@ -13,8 +13,9 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.trial.Repetition;
+import aeterna.chaos.verdict.trial.Series;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +26,14 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
-/** Runs experiments on a testbed, one at a time. Every run goes through the same {@linkplain Phase phases}. */
+/** Runs experiments on a testbed, one at a time. Every attempt goes through the same {@linkplain Phase phases}. */
 @API(status = STABLE)
 public final class Runner {
     private final Testbed testbed;
     private final Timekeeper time;
     private final Journal journal;
     private final HistoryFile histories;
-    private final BiFunction<Experiment, Trial, RunContext> runContext;
+    private final BiFunction<Experiment, Trial, AttemptContext> runContext;
     private final Repetition repetition;
     private final Progress progress;
     private final boolean dry;
@@ -61,7 +62,7 @@ public final class Runner {
             Timekeeper time,
             Journal journal,
             HistoryFile histories,
-            RunContext runContext,
+            AttemptContext runContext,
             Progress progress) {
         this(testbed, time, journal, histories, (experiment, trial) -> runContext, progress, Repetition.NONE);
     }
@@ -77,7 +78,7 @@ public final class Runner {
             Timekeeper time,
             Journal journal,
             HistoryFile histories,
-            BiFunction<Experiment, Trial, RunContext> runContext,
+            BiFunction<Experiment, Trial, AttemptContext> runContext,
             Progress progress,
             Repetition repetition) {
         this(
@@ -99,7 +100,7 @@ public final class Runner {
             Timekeeper time,
             Journal journal,
             HistoryFile histories,
-            BiFunction<Experiment, Trial, RunContext> runContext,
+            BiFunction<Experiment, Trial, AttemptContext> runContext,
             Progress progress,
             Repetition repetition,
             boolean dry,
@@ -157,12 +158,12 @@ public final class Runner {
 
     /** True if {@code because}, the reason of a {@link Result}, comes from a {@link #dry} run that resolved its targets. */
     public static boolean previewed(String because) {
-        return because.startsWith(Run.DRY_RUN);
+        return because.startsWith(Attempt.DRY_RUN);
     }
 
     /**
-     * Runs an experiment, with all its trials. An error during a run makes it VOID and is reported in the result. In every case the fault
-     * is removed, the clients are stopped and the history is saved.
+     * Runs an experiment, with all its trials. An error during an attempt makes it VOID and is reported in the result. In every case the
+     * fault is removed, the clients are stopped and the history is saved.
      *
      * @return the decisive result: among several trials, an unexpected result takes precedence
      * @throws IllegalArgumentException if the experiment is incomplete
@@ -235,7 +236,7 @@ public final class Runner {
 
     private Result runAttempt(Experiment experiment, Trial trial) {
         var context = runContext.apply(experiment, trial).fitting(experiment);
-        var result = execute(new Run(
+        var result = execute(new Attempt(
                 experiment.lowered(context.load()), testbed, time, journal, histories, context, progress, stops));
         // Build tools print a result and its exception, and only the finished history is masked.
         var masked = resultOf(result.history());
@@ -250,11 +251,11 @@ public final class Runner {
     /** Judges a finished history by an experiment's promises, without running anything. */
     @API(status = INTERNAL)
     public static Verdict judge(Experiment experiment, History history) {
-        return Judgement.of(experiment, history).verdict();
+        return experiment.judge(history).verdict();
     }
 
     /**
-     * Interrupts the current experiment, if any, and prevents further ones. The fault is removed, the history is saved, and the run is
+     * Interrupts the current experiment, if any, and prevents further ones. The fault is removed, the history is saved, and the attempt is
      * VOID. Call it from another thread than the one that runs the experiment.
      *
      * @return false if the experiment had not ended within the limit
@@ -268,7 +269,7 @@ public final class Runner {
         return runLock.tryAcquire(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private Result execute(Run run) {
+    private Result execute(Attempt run) {
         if (dry) {
             run.unlessVoid(Phase.INJECT, run::preview);
             return run.judge();
@@ -293,7 +294,7 @@ public final class Runner {
         return run.judge();
     }
 
-    private static void injectWithoutMeasuring(Run run) {
+    private static void injectWithoutMeasuring(Attempt run) {
         run.unlessVoid(Phase.WARM_UP, run::startWorkloads);
         run.unlessVoid(Phase.INJECT, run::playSchedule);
         run.always(Phase.HEAL, run::heal);
@@ -301,7 +302,7 @@ public final class Runner {
         run.always(Phase.REDUNDANT, run::awaitReturn);
     }
 
-    private static void injectAndMeasure(Run run) {
+    private static void injectAndMeasure(Attempt run) {
         run.unlessVoid(Phase.FLOOR, run::computeFloor);
         run.unlessVoid(Phase.WARM_UP, run::startWorkloads);
         run.unlessVoid(Phase.INJECT, run::inject);

@@ -12,6 +12,7 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.LoadLevel;
 import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.RunLedger;
 import aeterna.chaos.workload.RunLedger.DataOutcome;
@@ -23,13 +24,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The clients of one run, from their first request until their writes are read back. */
+/** The clients of one attempt, from their first request until their writes are read back. */
 final class RunningClients {
     private final Experiment experiment;
     private final RunLedger ledger;
     private final Timekeeper time;
-    private final RunRecorder notes;
-    private final RunGuard guard;
+    private final AttemptRecorder notes;
+    private final AttemptGuard guard;
 
     private final Surge surge;
 
@@ -39,7 +40,8 @@ final class RunningClients {
     /** Assigned by the starting thread, so that a workload that starts after the timeout is still stopped. */
     private volatile Workload.Running workload;
 
-    RunningClients(Experiment experiment, RunLedger ledger, Timekeeper time, RunRecorder notes, RunGuard guard) {
+    RunningClients(
+            Experiment experiment, RunLedger ledger, Timekeeper time, AttemptRecorder notes, AttemptGuard guard) {
         this.experiment = experiment;
         this.ledger = ledger;
         this.time = time;
@@ -147,7 +149,7 @@ final class RunningClients {
         workload.stop();
         var longest = notes.history().externalClients().stream()
                 .map(Client::deadline)
-                .reduce(RunRecorder.LOOK, (one, other) -> one.compareTo(other) > 0 ? one : other);
+                .reduce(AttemptRecorder.LOOK, (one, other) -> one.compareTo(other) > 0 ? one : other);
         if (!notes.insist("workload", longest, workload::idle)) {
             notes.trouble(
                     "workload", "requests were still in flight " + Words.of(longest) + " after the clients stopped");
@@ -165,7 +167,7 @@ final class RunningClients {
         }
         read(workload, timeout);
         if (answered) {
-            read(ledger.waitingChecks(), RunRecorder.CLEANUP_TIMEOUT);
+            read(ledger.waitingChecks(), AttemptRecorder.CLEANUP_TIMEOUT);
         }
     }
 
@@ -222,7 +224,7 @@ final class RunningClients {
     /** Closes all connections. */
     void close() throws InterruptedException {
         if (workload != null) {
-            notes.tryTo("workload", RunRecorder.LOOK, workload::close);
+            notes.tryTo("workload", AttemptRecorder.LOOK, workload::close);
         }
     }
 }

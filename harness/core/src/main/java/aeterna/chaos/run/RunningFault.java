@@ -25,15 +25,15 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
-/** The fault of one run, from target selection to rollback. */
+/** The fault of one attempt, from target selection to rollback. */
 final class RunningFault implements FaultInProgress {
 
     private final Experiment experiment;
     private final Testbed testbed;
     private final Timekeeper time;
     private final Journal journal;
-    private final RunRecorder notes;
-    private final RunGuard guard;
+    private final AttemptRecorder notes;
+    private final AttemptGuard guard;
     private PreparedFault preparedFault;
     private boolean rollbackPending;
     private boolean injectionHangs;
@@ -45,8 +45,8 @@ final class RunningFault implements FaultInProgress {
             Testbed testbed,
             Timekeeper time,
             Journal journal,
-            RunRecorder notes,
-            RunGuard guard) {
+            AttemptRecorder notes,
+            AttemptGuard guard) {
         this.guard = guard;
         this.experiment = experiment;
         this.testbed = testbed;
@@ -93,7 +93,7 @@ final class RunningFault implements FaultInProgress {
     }
 
     /** Refuses the injection unless the witness confirms that the fault's effect is absent. */
-    static void requireUntouched(Optional<Observation> sighting, RunRecorder notes) throws InconclusiveException {
+    static void requireUntouched(Optional<Observation> sighting, AttemptRecorder notes) throws InconclusiveException {
         var before = sighting.orElseThrow(() -> new InconclusiveException(
                 Reason.FAULT_MISSED, "the witness could not check the state before the fault" + notes.lastTrouble()));
         if (before.seen() != Extent.NOTHING) {
@@ -204,7 +204,7 @@ final class RunningFault implements FaultInProgress {
     /** Polls the witness; empty if it fails or times out. */
     Optional<Observation> sight() throws InterruptedException {
         sightedAt = time.nanos();
-        var observation = notes.attempt("witness", RunRecorder.LOOK, preparedFault.witness()::look);
+        var observation = notes.attempt("witness", AttemptRecorder.LOOK, preparedFault.witness()::look);
         observation.ifPresent(seen -> notes.record(new Entry.Sighted(sightedAt, time.nanos(), seen)));
         return observation;
     }
@@ -221,7 +221,7 @@ final class RunningFault implements FaultInProgress {
      * @throws InconclusiveException when it is not in place any more
      */
     boolean keepUp() throws InterruptedException, InconclusiveException {
-        injectionHangs |= !notes.tryTo("fault", RunRecorder.LOOK, preparedFault::reapply);
+        injectionHangs |= !notes.tryTo("fault", AttemptRecorder.LOOK, preparedFault::reapply);
         var observation = sight();
         if (observation.isPresent() && !observation.get().seen().stayed()) {
             throw new InconclusiveException(

@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The schedule of one run. Injections and removals happen one at a time, in their planned order, and at least their planned time apart.
+ * The schedule of one attempt. Injections and removals happen one at a time, in their planned order, and at least their planned time apart.
  * A slow step therefore delays the rest, and never changes which steps overlap.
  */
 final class RunningSchedule implements FaultInProgress {
@@ -48,8 +48,8 @@ final class RunningSchedule implements FaultInProgress {
     private final Testbed testbed;
     private final Timekeeper time;
     private final Journal journal;
-    private final RunRecorder notes;
-    private final RunGuard guard;
+    private final AttemptRecorder notes;
+    private final AttemptGuard guard;
     private final RunningClients clients;
     private final StepTargets targets;
     private final ScheduleWaits waits;
@@ -73,8 +73,8 @@ final class RunningSchedule implements FaultInProgress {
             Testbed testbed,
             Timekeeper time,
             Journal journal,
-            RunRecorder notes,
-            RunGuard guard,
+            AttemptRecorder notes,
+            AttemptGuard guard,
             RunningClients clients) {
         this.clients = clients;
         this.schedule = schedule;
@@ -299,7 +299,7 @@ final class RunningSchedule implements FaultInProgress {
             var began = time.nanos();
             var happened = waits.happened(event);
             while (!happened && !missed.stopped() && time.nanos() < deadline && !over(event)) {
-                watchUntil(event.equals(EventSpec.SERVED) ? RunGuard.INTERVAL : RETRY, () -> false);
+                watchUntil(event.equals(EventSpec.SERVED) ? AttemptGuard.INTERVAL : RETRY, () -> false);
                 happened = waits.happened(event);
             }
             notes.record(new StepEvent.StepWaited(began, time.nanos(), step, event.inWords(), happened));
@@ -344,7 +344,7 @@ final class RunningSchedule implements FaultInProgress {
 
     private void look(StepInProgress step) throws InterruptedException {
         if (step.is(StepState.IN_PLACE)) {
-            notes.attempt("step " + step.number(), RunRecorder.LOOK, () -> {
+            notes.attempt("step " + step.number(), AttemptRecorder.LOOK, () -> {
                 hanging.add(step);
                 try {
                     step.fault().reapply();
@@ -384,7 +384,7 @@ final class RunningSchedule implements FaultInProgress {
             }
             if (obstacle.isEmpty()) {
                 var hit = step.hit();
-                notes.tryTo("observer", RunRecorder.LOOK, () -> beforeStep.accept(hit));
+                notes.tryTo("observer", AttemptRecorder.LOOK, () -> beforeStep.accept(hit));
                 injectWithinBound(step);
                 return;
             }

@@ -29,7 +29,7 @@ final class ScheduleWaits {
     private final Testbed testbed;
     private final StepTargets targets;
     private final Timekeeper time;
-    private final RunRecorder notes;
+    private final AttemptRecorder notes;
     private final Map<TargetSpec, List<PodStatus>> members = new HashMap<>();
     private final Map<String, Set<String>> leaders = new HashMap<>();
 
@@ -38,7 +38,7 @@ final class ScheduleWaits {
 
     private long changed;
 
-    ScheduleWaits(Testbed testbed, StepTargets targets, Timekeeper time, RunRecorder notes) {
+    ScheduleWaits(Testbed testbed, StepTargets targets, Timekeeper time, AttemptRecorder notes) {
         this.testbed = testbed;
         this.targets = targets;
         this.time = time;
@@ -79,7 +79,7 @@ final class ScheduleWaits {
     }
 
     private Optional<Set<String>> find(TargetSpec role) throws InterruptedException {
-        return notes.attempt("event", RunRecorder.LOOK, () -> {
+        return notes.attempt("event", AttemptRecorder.LOOK, () -> {
                     try {
                         return targets.pods(role);
                     } catch (Problem electing) {
@@ -146,7 +146,10 @@ final class ScheduleWaits {
         if (time.since(changed).compareTo(REPORTED) > 0) {
             ended.clear();
         }
-        return notes.attempt("event", RunRecorder.LOOK, () -> testbed.cluster().pods()).orElse(List.of()).stream()
+        return notes
+                .attempt("event", AttemptRecorder.LOOK, () -> testbed.cluster().pods())
+                .orElse(List.of())
+                .stream()
                 .filter(pod -> !pod.terminating())
                 .toList();
     }

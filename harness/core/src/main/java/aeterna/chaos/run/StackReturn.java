@@ -10,7 +10,11 @@ import java.util.Optional;
 
 /** Waits until a healed stack can have its data checked. How long that takes is not judged. */
 record StackReturn(
-        Experiment experiment, Timekeeper time, RunRecorder notes, CheckWatch steadiness, RunningSchedule schedule) {
+        Experiment experiment,
+        Timekeeper time,
+        AttemptRecorder notes,
+        CheckWatch steadiness,
+        RunningSchedule schedule) {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /** The checkers of reads need some from after the last fault. */
@@ -40,7 +44,10 @@ record StackReturn(
             return obstacle;
         }
         time.pause(settling);
-        time.until(RunRecorder.LOOK, RunGuard.INTERVAL, () -> unserved(began).isEmpty());
+        time.until(
+                AttemptRecorder.LOOK,
+                AttemptGuard.INTERVAL,
+                () -> unserved(began).isEmpty());
         var unserved = unserved(began);
         return unserved.isPresent() ? unserved : unhealthy();
     }

@@ -39,7 +39,7 @@ final class StepInProgress {
     private final Set<String> nodes;
     private final List<PodStatus> pods;
     private final Timekeeper time;
-    private final RunRecorder notes;
+    private final AttemptRecorder notes;
 
     /** Whether another step, such as a kill, hit its pods or nodes while it was active. That may end its effect. */
     private boolean disturbed;
@@ -54,7 +54,12 @@ final class StepInProgress {
 
     /** @param pods all pods of the cluster */
     StepInProgress(
-            int number, boolean held, PreparedFault fault, List<PodStatus> pods, Timekeeper time, RunRecorder notes) {
+            int number,
+            boolean held,
+            PreparedFault fault,
+            List<PodStatus> pods,
+            Timekeeper time,
+            AttemptRecorder notes) {
         this.number = number;
         this.held = held;
         this.fault = fault;
@@ -144,7 +149,7 @@ final class StepInProgress {
     /** Polls the witness; empty if it fails or times out. */
     Optional<Observation> sight() throws InterruptedException {
         var began = time.nanos();
-        var seen = notes.attempt("witness of step " + number, RunRecorder.LOOK, fault.witness()::look);
+        var seen = notes.attempt("witness of step " + number, AttemptRecorder.LOOK, fault.witness()::look);
         lookedAt = time.nanos();
         seen.ifPresent(observation -> {
             last = observation;

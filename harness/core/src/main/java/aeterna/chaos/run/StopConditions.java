@@ -48,7 +48,7 @@ public final class StopConditions {
             var look = check.look();
             return look.steady() ? Stream.of() : Stream.of(check + ": " + look.seen());
         } catch (RuntimeException unanswered) {
-            return Stream.of(check + ": " + RunRecorder.said(unanswered));
+            return Stream.of(check + ": " + AttemptRecorder.said(unanswered));
         }
     }
 
@@ -80,7 +80,7 @@ public final class StopConditions {
             } catch (RuntimeException silent) {
                 look = new SteadyCheck.Look(
                         unanswered.incrementAndGet() < UNANSWERED,
-                        "can no longer be queried: " + RunRecorder.said(silent));
+                        "can no longer be queried: " + AttemptRecorder.said(silent));
             }
             if (!look.steady()) {
                 because.compareAndSet(null, check + ": " + look.seen());

@@ -18,12 +18,12 @@ final class WaitDiagnosis {
     private final AtomicBoolean repeating = new AtomicBoolean();
     private final List<Observer> components;
     private final Timekeeper time;
-    private final RunRecorder notes;
+    private final AttemptRecorder notes;
     private volatile boolean asked;
     private volatile boolean over;
 
     /** @param components each records what blocks it when its {@code watch} is called */
-    WaitDiagnosis(List<Observer> components, Timekeeper time, RunRecorder notes) {
+    WaitDiagnosis(List<Observer> components, Timekeeper time, AttemptRecorder notes) {
         this.components = components;
         this.time = time;
         this.notes = notes;
@@ -94,7 +94,7 @@ final class WaitDiagnosis {
             }
             unanswered.decrementAndGet();
         }));
-        time.until(LIMIT, RunGuard.INTERVAL, () -> unanswered.get() == 0);
+        time.until(LIMIT, AttemptGuard.INTERVAL, () -> unanswered.get() == 0);
         late.set(true);
     }
 

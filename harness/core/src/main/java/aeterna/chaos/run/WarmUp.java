@@ -10,6 +10,8 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.LoadLevel;
+import aeterna.chaos.verdict.SpareCpu;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
 import org.apache.commons.lang3.ObjectUtils;
 
 /** Waits until clients that have just started can measure a fault. */
-record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorder notes, RunGuard guard) {
+record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, AttemptRecorder notes, AttemptGuard guard) {
     /** The timeout for the first successful requests. */
     private static final Duration FIRST_RESPONSES = Duration.ofSeconds(90);
 
@@ -80,7 +82,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
     }
 
     private Optional<RunEvent.CpuShortage> shortage() {
-        return SpareCpu.shortage(notes.history(), time.nanos(), experiment, load);
+        return SpareCpu.shortage(notes.history(), time.nanos(), experiment.faultCpus(), load);
     }
 
     /** The start of the stack and of the clients passes. Other programs may keep a host busy all day. */
@@ -100,7 +102,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, RunRecorde
         }
     }
 
-    /** The effect of an unsettled machine is in the measurement error, so the run continues. A wait in vain is not repeated. */
+    /** The effect of an unsettled machine is in the measurement error, so the attempt continues. A wait in vain is not repeated. */
     private void awaitCalm(long started, PreviousExperiment previous) throws Exception {
         if (previous.waitedInVain()) {
             unsettled(started).ifPresent(why -> notes.trouble("load generator", "not stable before the fault: " + why));

@@ -8,8 +8,8 @@ import aeterna.chaos.model.RunEvent.ShortageResponse;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.LoadLevel;
-import aeterna.chaos.run.SpareCpu;
+import aeterna.chaos.verdict.LoadLevel;
+import aeterna.chaos.verdict.SpareCpu;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,7 +85,8 @@ final class LoadPlanner {
     /** The previous experiment's rate, or twice that if it left enough CPU. A brief shortage then does not last. */
     private int firstGuess(Experiment experiment, StackVersion version) {
         return last(attempts.apply(version).stream())
-                .map(previous -> previous.fittedPercent() * (SpareCpu.allowsDoubling(previous, experiment) ? 2 : 1))
+                .map(previous ->
+                        previous.fittedPercent() * (SpareCpu.allowsDoubling(previous, experiment.faultCpus()) ? 2 : 1))
                 .map(percent -> Math.min(ExperimentConditions.FULL_RATE, percent))
                 .orElse(ExperimentConditions.FULL_RATE);
     }

@@ -10,7 +10,7 @@ import aeterna.chaos.model.testbed.ImageIds;
 import aeterna.chaos.model.testbed.TopologyNames;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
-import aeterna.chaos.run.Repetition;
+import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.wiring.RunRequest;
 import java.nio.file.Files;
 import java.util.List;

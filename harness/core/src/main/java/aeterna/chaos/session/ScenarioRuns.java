@@ -7,23 +7,23 @@ import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
-import aeterna.chaos.model.results.Series;
 import aeterna.chaos.observe.PodInspection;
 import aeterna.chaos.observe.UsageWatch;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.AttemptContext;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
-import aeterna.chaos.run.Repetition;
 import aeterna.chaos.run.ResultListener;
-import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.session.parts.Diagnoses;
 import aeterna.chaos.session.parts.GracefulEnd;
 import aeterna.chaos.session.parts.RunProgress;
 import aeterna.chaos.session.parts.StackObservers;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.LoadLevel;
+import aeterna.chaos.verdict.trial.Repetition;
+import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
@@ -271,7 +271,7 @@ public final class ScenarioRuns {
                 version, any -> new ArrayList<>(record.earlier(version).histories()));
     }
 
-    private RunContext prepare(Experiment experiment, Setting setting) {
+    private AttemptContext prepare(Experiment experiment, Setting setting) {
         Series.of(attempts(measured())).stream()
                 .filter(series -> series.scenario().equals(setting.scenario()))
                 .map(series -> series.attemptsAt(setting.trial().number()))
@@ -283,7 +283,7 @@ public final class ScenarioRuns {
                 loads.next(experiment, setting, measured(), deployed()));
     }
 
-    private RunContext context(Experiment experiment, Setting setting, RunDirectory folder, LoadLevel load) {
+    private AttemptContext context(Experiment experiment, Setting setting, RunDirectory folder, LoadLevel load) {
         progress.at(setting);
         var setup = tested.setup();
         var stack = tested.stack();
@@ -297,7 +297,7 @@ public final class ScenarioRuns {
                 .filter(any -> setup.testbed().disposable());
         // Only rules that can follow a client's Service use what the pods did during the outage.
         var duringOutage = inspection.filter(any -> !stack.clientServices().isEmpty());
-        return new RunContext(
+        return new AttemptContext(
                 setting,
                 Stream.concat(watch.observers().stream(), usage.stream())
                         .filter(observer -> !observer.addsLoad()

@@ -4,7 +4,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.rounds.RoundStage;
 import aeterna.chaos.rounds.StackVersion;
-import aeterna.chaos.run.Repetition;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

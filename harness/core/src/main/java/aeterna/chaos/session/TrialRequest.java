@@ -7,11 +7,11 @@ import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.results.Series;
 import aeterna.chaos.rounds.RoundRules;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.Repetition;
 import aeterna.chaos.time.DurationText;
+import aeterna.chaos.verdict.trial.Repetition;
+import aeterna.chaos.verdict.trial.Series;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public record TrialRequest(
         this(seed, number, repeatVoid, healAfter, dryRun, Optional.empty(), Optional.empty());
     }
 
-    /** @param dryRun whether something else than its option makes it a dry run */
+    /** What the options ask for. With {@code dryRun}, it is a dry run whatever they say. */
     public static TrialRequest of(RunOptions options, Path home, boolean dryRun) {
         var reference = ReferenceRequest.of(options);
         var gate = GateRequest.of(options)

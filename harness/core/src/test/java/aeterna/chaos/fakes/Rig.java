@@ -14,12 +14,12 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.testbed.Capability;
+import aeterna.chaos.run.AttemptContext;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.LoadLevel;
 import aeterna.chaos.run.PreviousExperiment;
-import aeterna.chaos.run.Repetition;
-import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.verdict.LoadLevel;
+import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.workload.RunLedger;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -103,7 +103,7 @@ public final class Rig {
                 time,
                 journal,
                 histories,
-                (experiment, trial) -> new RunContext(
+                (experiment, trial) -> new AttemptContext(
                         setting.with(trial, seed),
                         observers,
                         unserved,

@@ -7,7 +7,7 @@ import aeterna.chaos.client.FakeRedis;
 import aeterna.chaos.client.protocol.TestClients;
 import aeterna.chaos.cluster.KubernetesSchema;
 import aeterna.chaos.cluster.Prober;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.Reached;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fakes.Histories;
@@ -342,7 +342,7 @@ class ProbesTest {
             var ports = List.of(open.getLocalPort(), bound.getLocalPort());
             var attempts = Stream.concat(rig.cluster.pods.values().stream().map(PodStatus::uid), Stream.of("another"))
                     .flatMap(uid ->
-                            ports.stream().map(port -> Attempt.connect(new Place("node-1", uid), "127.0.0.1", port)))
+                            ports.stream().map(port -> Dial.connect(new Place("node-1", uid), "127.0.0.1", port)))
                     .toList();
             assertThat(probes.prober().reach(attempts))
                     .extracting(Prober.ProbeResult::outcome)

@@ -10,7 +10,7 @@ import aeterna.chaos.gate.SlowdownTolerance;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.results.GateResult;
-import aeterna.chaos.run.Repetition;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

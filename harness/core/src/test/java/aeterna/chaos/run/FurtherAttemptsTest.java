@@ -21,8 +21,9 @@ import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
 import aeterna.chaos.report.ExperimentResult;
+import aeterna.chaos.verdict.trial.Repetition;
+import aeterna.chaos.verdict.trial.Series;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -182,7 +183,7 @@ class FurtherAttemptsTest {
         var experiment =
                 rig.experiment().inject(rig.fault).promise(Promises.onlyTheseStayPending(List.of(), List.of("web")));
 
-        assertThat(Judgement.of(experiment, history).findings().get(0).missed()).isEqualTo(missed);
+        assertThat(experiment.judge(history).findings().get(0).missed()).isEqualTo(missed);
     }
 
     @Test

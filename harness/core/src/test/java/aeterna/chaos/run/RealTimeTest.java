@@ -63,7 +63,7 @@ class RealTimeTest {
                 time,
                 new Journal(folder.resolve("journal.jsonl"), time),
                 HistoryFile.open(folder.resolve("history.jsonl")),
-                new RunContext(setting, List.of(), List.of(), folder),
+                new AttemptContext(setting, List.of(), List.of(), folder),
                 Progress.none());
         return runner.run(Experiment.that("it survives")
                 .steadyWhen(SteadyCheck.named("everything ready", () -> new Look(true, "")))

@@ -14,6 +14,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.ExperimentResult;
+import aeterna.chaos.verdict.trial.Repetition;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.cluster.Flow;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -72,11 +72,11 @@ public final class ControlPlaneOutage implements HeldFault {
 
     /** Tests connections from each worker to the API server, to another port of its node, and to the other workers. */
     private static Observation sight(Testbed testbed, List<String> others, String address, List<NodeStatus> all) {
-        var attempts = new ArrayList<Attempt>();
-        others.forEach(node -> attempts.add(Attempt.connect(Place.of(node), address, Reachability.API_SERVER)));
+        var attempts = new ArrayList<Dial>();
+        others.forEach(node -> attempts.add(Dial.connect(Place.of(node), address, Reachability.API_SERVER)));
         for (var node : all) {
             var from = others.get(0).equals(node.name()) ? others.get(others.size() - 1) : others.get(0);
-            attempts.add(Attempt.connect(Place.of(from), node.address(), Reachability.KUBELET));
+            attempts.add(Dial.connect(Place.of(from), node.address(), Reachability.KUBELET));
         }
         var contacts = testbed.prober().reach(attempts);
         var closed = 0;

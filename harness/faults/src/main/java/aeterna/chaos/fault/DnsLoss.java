@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.cluster.Flow;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -88,7 +88,7 @@ public final class DnsLoss extends TargetedFault implements HeldFault {
             Testbed testbed, List<PodStatus> victims, List<PodStatus> asking, List<PodStatus> servers) {
         var contacts = testbed.prober()
                 .reach(asking.stream()
-                        .map(pod -> new Attempt(
+                        .map(pod -> new Dial(
                                 TargetResolver.place(pod),
                                 elsewhere(pod, servers).address(),
                                 DNS,

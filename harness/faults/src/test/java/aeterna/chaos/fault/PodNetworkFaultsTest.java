@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.Flow;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
@@ -64,7 +64,7 @@ class PodNetworkFaultsTest {
     private List<Long> reached() {
         return IntStream.rangeClosed(1, 5)
                 .mapToObj(from -> IntStream.rangeClosed(1, 5)
-                        .mapToObj(to -> Attempt.connect(TargetResolver.place(pod(from)), pod(to).address(), 1))
+                        .mapToObj(to -> Dial.connect(TargetResolver.place(pod(from)), pod(to).address(), 1))
                         .filter(attempt -> world.reach(List.of(attempt)).get(0).answered())
                         .count())
                 .toList();

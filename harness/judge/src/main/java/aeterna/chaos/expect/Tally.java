@@ -1,7 +1,7 @@
 package aeterna.chaos.expect;
 
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -2,7 +2,7 @@ package aeterna.chaos.gate;
 
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

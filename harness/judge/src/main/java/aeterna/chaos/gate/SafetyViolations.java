@@ -3,7 +3,7 @@ package aeterna.chaos.gate;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.util.Optional;
 
 /** Finds safety violations in stored findings. */

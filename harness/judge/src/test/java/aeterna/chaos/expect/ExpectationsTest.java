@@ -15,7 +15,7 @@ import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.results.GateResult;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.GateResult;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

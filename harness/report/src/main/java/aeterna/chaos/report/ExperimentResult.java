@@ -11,7 +11,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

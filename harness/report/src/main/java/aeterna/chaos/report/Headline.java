@@ -1,7 +1,7 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

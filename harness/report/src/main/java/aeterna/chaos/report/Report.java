@@ -6,7 +6,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Transaction;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.results.Series;
+import aeterna.chaos.verdict.trial.Series;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

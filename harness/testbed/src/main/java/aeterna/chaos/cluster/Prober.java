@@ -13,15 +13,15 @@ import java.util.function.Consumer;
 /** Tests connections from inside nodes and pods. Thread-safe. */
 public interface Prober {
     /** Runs the attempts concurrently with a 500 ms timeout. The results are in the same order. */
-    List<ProbeResult> reach(List<Attempt> attempts);
+    List<ProbeResult> reach(List<Dial> attempts);
 
     /** As {@link #reach(List)}, but waits that long for each answer. A prober that cannot wait longer reports a timeout earlier. */
-    default List<ProbeResult> reach(List<Attempt> attempts, Duration timeout) {
+    default List<ProbeResult> reach(List<Dial> attempts, Duration timeout) {
         return reach(attempts);
     }
 
     /** Opens a TCP connection for each attempt, and keeps it open. It returns when each has connected or failed. */
-    default HeldConnections hold(List<Attempt> attempts) {
+    default HeldConnections hold(List<Dial> attempts) {
         throw new Problem("connections cannot be held open in this cluster", "Use a testbed created by `./chaos up`.");
     }
 
@@ -57,9 +57,9 @@ public interface Prober {
      * @param address an IPv4 address
      * @param name the name to resolve at that address; empty for a TCP connection
      */
-    record Attempt(Place from, String address, int port, String name) {
-        public static Attempt connect(Place from, String address, int port) {
-            return new Attempt(from, address, port, "");
+    record Dial(Place from, String address, int port, String name) {
+        public static Dial connect(Place from, String address, int port) {
+            return new Dial(from, address, port, "");
         }
     }
 

@@ -80,7 +80,7 @@ final class FakeNetwork implements Traffic {
     }
 
     /** How an attempt to connect gets on between all that is blocked, degraded, off and cut off. */
-    Prober.ProbeResult reach(Prober.Attempt attempt) {
+    Prober.ProbeResult reach(Prober.Dial attempt) {
         var from = attempt.from();
         var to = owner(attempt.address());
         if (world.power.get(from.node()) == Power.OFF || world.takenBack.contains(from.podUid())) {

@@ -4,7 +4,7 @@ import aeterna.chaos.cluster.ClusterObjects;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.PodProcesses;
 import aeterna.chaos.cluster.Prober;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.ProbeResult;
 import aeterna.chaos.cluster.Strain;
 import aeterna.chaos.cluster.Testbed;
@@ -379,12 +379,12 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     // Prober
 
     @Override
-    public List<ProbeResult> reach(List<Attempt> attempts) {
+    public List<ProbeResult> reach(List<Dial> attempts) {
         return attempts.stream().map(network::reach).toList();
     }
 
     @Override
-    public HeldConnections hold(List<Attempt> attempts) {
+    public HeldConnections hold(List<Dial> attempts) {
         var open =
                 attempts.stream().filter(one -> network.reach(one).answered()).toList();
         return new HeldConnections() {
@@ -393,7 +393,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
                 return attempts.stream().map(this::state).toList();
             }
 
-            private Reached state(Attempt attempt) {
+            private Reached state(Dial attempt) {
                 if (!open.contains(attempt)) {
                     return Reached.TIMEOUT;
                 }

@@ -1,6 +1,6 @@
 package aeterna.chaos.aeterna.observe;
 
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Entry;
@@ -80,7 +80,7 @@ public record ZoneView(Testbed testbed, String namespace, List<ProbedService> se
         Map<ZoneService, Map<String, Boolean>> look() {
             refresh();
             var keys = new ArrayList<ZoneService>();
-            var attempts = new ArrayList<Attempt>();
+            var attempts = new ArrayList<Dial>();
             var targets = new ArrayList<String>();
             for (var zone : testbed.topology().zones()) {
                 for (var node : testbed.topology().nodesIn(zone)) {
@@ -89,7 +89,7 @@ public record ZoneView(Testbed testbed, String namespace, List<ProbedService> se
                             if (service.value().equals(pod.labels().get(service.label()))) {
                                 keys.add(new ZoneService(zone.name(), service.name()));
                                 targets.add(pod.id());
-                                attempts.add(Attempt.connect(Place.of(node.name()), pod.address(), service.port()));
+                                attempts.add(Dial.connect(Place.of(node.name()), pod.address(), service.port()));
                             }
                         }
                     }

@@ -24,8 +24,8 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.process.Programs;
+import aeterna.chaos.run.AttemptContext;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.session.Harness;
 import aeterna.chaos.time.Timekeeper;
@@ -138,7 +138,7 @@ public record CrashSubject(
                                 time,
                                 harness.journal(time, watcher),
                                 histories,
-                                new RunContext(setting, List.of(), List.of(), folder),
+                                new AttemptContext(setting, List.of(), List.of(), folder),
                                 phases())
                         .run(experiment);
                 out.println("ended: " + result.verdict() + ": " + result.because());

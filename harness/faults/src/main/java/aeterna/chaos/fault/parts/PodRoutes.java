@@ -1,6 +1,6 @@
 package aeterna.chaos.fault.parts;
 
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.ProbeResult;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  *
  * @param open a connection test that succeeded, for each such route
  */
-record PodRoutes(Testbed testbed, NavigableMap<Route, Attempt> open) {
+record PodRoutes(Testbed testbed, NavigableMap<Route, Dial> open) {
     /** The time that a connection test waits for an answer that is not delayed. */
     static final Duration TIMEOUT = Duration.ofMillis(500);
 
@@ -37,12 +37,11 @@ record PodRoutes(Testbed testbed, NavigableMap<Route, Attempt> open) {
                 .toList();
         var points = Reachability.of(testbed, controlPlane, pods).points();
         var ids = TargetResolver.ids(targets);
-        var untested = new ArrayList<Map.Entry<Route, Attempt>>();
+        var untested = new ArrayList<Map.Entry<Route, Dial>>();
         points.forEach((from, source) -> points.forEach((to, destination) -> {
             if (!from.equals(to) && (ids.contains(from) || ids.contains(to))) {
                 untested.add(Map.entry(
-                        new Route(from, to),
-                        Attempt.connect(source.place(), destination.address(), destination.port())));
+                        new Route(from, to), Dial.connect(source.place(), destination.address(), destination.port())));
             }
         }));
         var routes = new PodRoutes(testbed, new ConcurrentSkipListMap<>());
@@ -56,7 +55,7 @@ record PodRoutes(Testbed testbed, NavigableMap<Route, Attempt> open) {
         return routes;
     }
 
-    private List<Map.Entry<Route, Attempt>> throughDeclaredPorts(PodStatus pod, List<Map.Entry<Route, Attempt>> all) {
+    private List<Map.Entry<Route, Dial>> throughDeclaredPorts(PodStatus pod, List<Map.Entry<Route, Dial>> all) {
         var blocked = all.stream()
                 .filter(test -> test.getKey().to().equals(pod.id()) && !open.containsKey(test.getKey()))
                 .toList();
@@ -70,12 +69,12 @@ record PodRoutes(Testbed testbed, NavigableMap<Route, Attempt> open) {
                 .flatMap(port -> port.numberAt("containerPort").stream())
                 .flatMap(port -> blocked.stream()
                         .map(test -> Map.entry(
-                                test.getKey(), Attempt.connect(test.getValue().from(), pod.address(), port))))
+                                test.getKey(), Dial.connect(test.getValue().from(), pod.address(), port))))
                 .toList();
     }
 
     /** Adds the routes whose test succeeds. */
-    void keepOpen(List<Map.Entry<Route, Attempt>> candidates) {
+    void keepOpen(List<Map.Entry<Route, Dial>> candidates) {
         var tests = candidates.stream()
                 .filter(test -> !open.containsKey(test.getKey()))
                 .toList();
@@ -100,7 +99,7 @@ record PodRoutes(Testbed testbed, NavigableMap<Route, Attempt> open) {
 
     /** Lets the routes of the pod with that id start and end at its replacement. */
     void redirect(String id, PodStatus replacement) {
-        open.replaceAll((route, test) -> Attempt.connect(
+        open.replaceAll((route, test) -> Dial.connect(
                 route.from().equals(id) ? TargetResolver.place(replacement) : test.from(),
                 route.to().equals(id) ? replacement.address() : test.address(),
                 test.port()));

@@ -1,7 +1,7 @@
 package aeterna.chaos.fault.parts;
 
 import aeterna.chaos.cluster.Flow;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.ProbeResult;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TrafficCount;
@@ -89,7 +89,7 @@ public final class PodTraffic {
                     address + "/32",
                     "tcp",
                     Reachability.API_SERVER));
-            var test = Map.entry(route, Attempt.connect(TargetResolver.place(pod), address, Reachability.API_SERVER));
+            var test = Map.entry(route, Dial.connect(TargetResolver.place(pod), address, Reachability.API_SERVER));
             // Twice, because a busy host may answer late.
             routes.keepOpen(List.of(test));
             routes.keepOpen(List.of(test));

@@ -1,7 +1,7 @@
 package aeterna.chaos.fault.parts;
 
 import aeterna.chaos.cluster.Flow;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.ProbeResult;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -78,7 +78,7 @@ public record PodsFromInside(Testbed testbed, List<PodStatus> victims, List<PodS
         var contacts = testbed.prober()
                 .reach(tried.stream()
                         .flatMap(pod -> probes.stream()
-                                .map(probe -> Attempt.connect(TargetResolver.place(probe), pod.address(), CLOSED)))
+                                .map(probe -> Dial.connect(TargetResolver.place(probe), pod.address(), CLOSED)))
                         .flatMap(attempt -> Collections.nCopies(times, attempt).stream())
                         .toList());
         var ofEach = probes.size() * times;

@@ -1,7 +1,7 @@
 package aeterna.chaos.fault.parts;
 
 import aeterna.chaos.cluster.Prober;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -67,7 +67,7 @@ public record Reachability(Testbed testbed, SortedMap<String, Point> points) {
     private Map<Route, Prober.ProbeResult> look(List<Route> routes) {
         var contacts = testbed.prober()
                 .reach(routes.stream()
-                        .map(route -> Attempt.connect(
+                        .map(route -> Dial.connect(
                                 points.get(route.from()).place(),
                                 points.get(route.to()).address(),
                                 points.get(route.to()).port()))

@@ -1,6 +1,6 @@
 package aeterna.chaos.fault.parts;
 
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.HeldConnections;
 import aeterna.chaos.cluster.Prober.Reached;
 import aeterna.chaos.cluster.Testbed;
@@ -35,7 +35,7 @@ public final class SilenceWitness implements Witness {
         var kubelets = Reachability.ofNodes(testbed).points();
         var attempts = witness.nodes.stream()
                 .map(node -> kubelets.get(node))
-                .map(kubelet -> Attempt.connect(peer, kubelet.address(), kubelet.port()))
+                .map(kubelet -> Dial.connect(peer, kubelet.address(), kubelet.port()))
                 .toList();
         return new PreparedAct(off.planned(), witness, time -> {
             // A node that boots resets its connection, so only a failed injection has to close them.

@@ -3,6 +3,7 @@ package aeterna.chaos.fault.parts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cluster.Prober;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.fault.parts.Reachability.Route;
 import java.time.Duration;
@@ -23,7 +24,7 @@ class ReachabilityTest {
         }
 
         @Override
-        public List<ProbeResult> reach(List<Attempt> attempts) {
+        public List<ProbeResult> reach(List<Dial> attempts) {
             return attempts.stream()
                     .map(attempt -> attempt.from().node().equals("node-1") && late-- > 0
                             ? NOTHING

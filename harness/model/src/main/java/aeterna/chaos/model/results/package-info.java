@@ -1,4 +1,4 @@
-/** Results across trials and shards. */
+/** The stored results of the gate and of shards. */
 @API(status = INTERNAL)
 package aeterna.chaos.model.results;
 

@@ -1,7 +1,7 @@
 package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.Prober;
-import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Dial;
 import aeterna.chaos.cluster.Prober.ProbeResult;
 import aeterna.chaos.cluster.existing.Scope.Removal;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -134,7 +134,7 @@ record ChaosMeshSelfTest(ExistingClusterApi api, Prober prober, Timekeeper time)
     private Optional<Duration> quickest(PodStatus victim) {
         var attempts = api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
                 .filter(pod -> pod.labels().containsKey(Mark.RUN) && pod.ready() && !pod.terminating())
-                .map(pod -> Attempt.connect(new Place(pod.node(), pod.uid()), victim.address(), CLOSED))
+                .map(pod -> Dial.connect(new Place(pod.node(), pod.uid()), victim.address(), CLOSED))
                 .flatMap(attempt -> Collections.nCopies(TRIES, attempt).stream())
                 .toList();
         if (attempts.isEmpty()) {

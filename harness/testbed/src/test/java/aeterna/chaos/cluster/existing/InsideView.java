@@ -44,11 +44,11 @@ final class InsideView implements Prober {
     }
 
     @Override
-    public List<ProbeResult> reach(List<Attempt> attempts) {
+    public List<ProbeResult> reach(List<Dial> attempts) {
         return attempts.stream().map(this::reach).toList();
     }
 
-    private ProbeResult reach(Attempt attempt) {
+    private ProbeResult reach(Dial attempt) {
         var usual = Duration.ofNanos(300_000 + random.nextInt(2_000_000));
         return server.pods.values().stream()
                 .filter(pod -> pod.address().equals(attempt.address()))

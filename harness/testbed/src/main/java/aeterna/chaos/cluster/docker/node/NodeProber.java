@@ -22,27 +22,27 @@ public record NodeProber(Netops netops) implements Prober {
     private static final JsonMapper JSON = JsonMapper.shared();
 
     @Override
-    public List<ProbeResult> reach(List<Attempt> attempts) {
+    public List<ProbeResult> reach(List<Dial> attempts) {
         return reach(attempts, Stream.of());
     }
 
     @Override
-    public List<ProbeResult> reach(List<Attempt> attempts, Duration timeout) {
+    public List<ProbeResult> reach(List<Dial> attempts, Duration timeout) {
         return reach(attempts, Stream.of("--timeout", timeout.toMillis() + "ms"));
     }
 
-    private List<ProbeResult> reach(List<Attempt> attempts, Stream<String> options) {
+    private List<ProbeResult> reach(List<Dial> attempts, Stream<String> options) {
         return netops.run(Stream.concat(Stream.of("reach", "--wanted", json(attempts)), options)).stream()
                 .map(NodeProber::contact)
                 .toList();
     }
 
     @Override
-    public HeldConnections hold(List<Attempt> attempts) {
+    public HeldConnections hold(List<Dial> attempts) {
         return NetopsConnections.open(netops, json(attempts), attempts.size());
     }
 
-    private String json(List<Attempt> attempts) {
+    private String json(List<Dial> attempts) {
         var nodes = netops.nodes();
         var wanted = attempts.stream()
                 .map(attempt -> Map.of(

@@ -1,10 +1,8 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict.trial;
 
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent.ShortageResponse;
 import aeterna.chaos.model.Trial;
-import aeterna.chaos.model.results.Series;
-import aeterna.chaos.model.results.TrialAttempts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +107,7 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
      * @param done their attempts
      * @param elapsed how long they took
      */
-    Optional<Trial> next(int begun, List<History> done, Duration elapsed) {
+    public Optional<Trial> next(int begun, List<History> done, Duration elapsed) {
         if (begun > 0
                 && until.filter(rule -> elapsed.compareTo(rule.budget()) >= 0).isPresent()) {
             return Optional.empty();

@@ -1,4 +1,4 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.StarvedTime;

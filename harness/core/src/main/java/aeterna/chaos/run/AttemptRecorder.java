@@ -17,12 +17,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Records a run's history, and runs auxiliary tasks whose failure or timeout is recorded without ending the run. */
-final class RunRecorder implements Recorder {
+/** Records an attempt's history, and runs auxiliary tasks whose failure or timeout is recorded without ending the attempt. */
+final class AttemptRecorder implements Recorder {
     /** The timeout of one poll, so that one hung call does not consume the entire wait. */
     static final Duration LOOK = Duration.ofSeconds(10);
 
-    /** The timeout for each evidence collector and each read-back attempt, and for the entire read-back of a VOID run. */
+    /** The timeout for each evidence collector and each read-back attempt, and for the entire read-back of a VOID attempt. */
     static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Recording recording;
@@ -32,7 +32,7 @@ final class RunRecorder implements Recorder {
     private volatile boolean clientMistaken;
     private final AtomicReference<Entry.Voided> workloadFailure = new AtomicReference<>();
 
-    RunRecorder(Recording recording, Timekeeper time) {
+    AttemptRecorder(Recording recording, Timekeeper time) {
         this.recording = recording;
 
         this.time = time;
@@ -60,7 +60,7 @@ final class RunRecorder implements Recorder {
         return clientMistaken;
     }
 
-    /** Ends the run once a container client or a load has failed, because waiting for a recovery is then pointless. */
+    /** Ends the attempt once a container client or a load has failed, because waiting for a recovery is then pointless. */
     void requireWorkloads() throws InconclusiveException {
         var failure = workloadFailure.get();
         if (failure != null) {
@@ -111,7 +111,7 @@ final class RunRecorder implements Recorder {
         requireWritten();
     }
 
-    /** Without its history a run proves nothing. */
+    /** Without its history an attempt proves nothing. */
     void requireWritten() throws InconclusiveException {
         var failure = recording.failure();
         if (failure.isPresent()) {
@@ -141,7 +141,7 @@ final class RunRecorder implements Recorder {
     }
 
     /** As {@link #attempt}, for a task without a result. Returns whether it completed. */
-    boolean tryTo(String where, Duration limit, RunSteps.RunStep task) throws InterruptedException {
+    boolean tryTo(String where, Duration limit, AttemptSteps.RunStep task) throws InterruptedException {
         Callable<Boolean> work = () -> {
             task.take();
             return true;
@@ -152,7 +152,7 @@ final class RunRecorder implements Recorder {
     /** Retries a task until it returns true. Returns false on timeout. */
     boolean insist(String where, Duration timeout, Callable<Boolean> work) throws InterruptedException {
         var end = time.nanos() + timeout.toNanos();
-        return time.until(timeout, RunGuard.INTERVAL, () -> {
+        return time.until(timeout, AttemptGuard.INTERVAL, () -> {
             var left = Duration.ofNanos(end - time.nanos());
             return left.compareTo(Duration.ZERO) > 0
                     && attempt(where, left.compareTo(CLEANUP_TIMEOUT) < 0 ? left : CLEANUP_TIMEOUT, work)

@@ -5,8 +5,8 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 
-/** Runs a run's waits, and ends the run if its time limit is exceeded, the testbed is lost or the history cannot be written. */
-final class RunGuard {
+/** Runs an attempt's waits, and ends the attempt if its time limit is exceeded, the testbed is lost or the history cannot be written. */
+final class AttemptGuard {
     /** The default polling interval. */
     static final Duration INTERVAL = Duration.ofMillis(250);
 
@@ -18,13 +18,13 @@ final class RunGuard {
 
     private final Testbed testbed;
     private final Timekeeper time;
-    private final RunRecorder notes;
-    private final RunSteps steps;
+    private final AttemptRecorder notes;
+    private final AttemptSteps steps;
     private boolean watchingTestbed;
     private long lookedForTestbed;
     private int testbedMissed;
 
-    RunGuard(Testbed testbed, Timekeeper time, RunRecorder notes, RunSteps steps) {
+    AttemptGuard(Testbed testbed, Timekeeper time, AttemptRecorder notes, AttemptSteps steps) {
         this.testbed = testbed;
         this.time = time;
         this.notes = notes;
@@ -63,14 +63,15 @@ final class RunGuard {
         lookedForTestbed = time.nanos();
         try {
             // Prefer the node containers, because the fault may have taken down the Kubernetes API.
-            time.within(RunRecorder.LOOK, testbed.hasMachines() ? testbed.machines()::all : testbed.cluster()::nodes);
+            time.within(
+                    AttemptRecorder.LOOK, testbed.hasMachines() ? testbed.machines()::all : testbed.cluster()::nodes);
             testbedMissed = 0;
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (Exception missing) {
             if (++testbedMissed == MAX_MISSED_CHECKS) {
                 throw new InconclusiveException(
-                        Reason.TESTBED_LOST, "the testbed was lost: " + RunRecorder.said(missing), missing);
+                        Reason.TESTBED_LOST, "the testbed was lost: " + AttemptRecorder.said(missing), missing);
             }
         }
     }

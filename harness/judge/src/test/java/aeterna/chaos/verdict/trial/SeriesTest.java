@@ -1,4 +1,4 @@
-package aeterna.chaos.model.results;
+package aeterna.chaos.verdict.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

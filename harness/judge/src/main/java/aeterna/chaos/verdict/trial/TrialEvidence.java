@@ -1,4 +1,4 @@
-package aeterna.chaos.model.results;
+package aeterna.chaos.verdict.trial;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict;
 
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.RunEvent.ShortageResponse;
@@ -17,7 +17,7 @@ public record LoadLevel(int percent, ShortageResponse onShortage, boolean declar
             new LoadLevel(ExperimentConditions.FULL_RATE, ShortageResponse.PROCEED, false);
 
     /** Whether a shortage can still lead to lower rates. */
-    boolean mayFall() {
+    public boolean mayFall() {
         return onShortage == ShortageResponse.LOWER || onShortage == ShortageResponse.AWAIT_REFERENCE;
     }
 }

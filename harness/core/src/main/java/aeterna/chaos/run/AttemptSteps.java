@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Runs the phases of an experiment, and keeps the first cause for which it became VOID. */
-final class RunSteps {
-    private final RunRecorder notes;
+final class AttemptSteps {
+    private final AttemptRecorder notes;
     private final Timekeeper time;
     private final Progress progress;
     private final AbortConditions aborting;
@@ -25,12 +25,12 @@ final class RunSteps {
     private boolean interrupted;
     private OptionalLong previousEnded = OptionalLong.empty();
 
-    /** The body of a phase. An exception makes the run VOID. */
+    /** The body of a phase. An exception makes the attempt VOID. */
     interface RunStep {
         void take() throws Exception;
     }
 
-    RunSteps(RunRecorder notes, Timekeeper time, Progress progress, AbortConditions aborting, Duration budget) {
+    AttemptSteps(AttemptRecorder notes, Timekeeper time, Progress progress, AbortConditions aborting, Duration budget) {
         this.notes = notes;
         this.time = time;
         this.progress = progress;
@@ -39,7 +39,7 @@ final class RunSteps {
         began = time.nanos();
     }
 
-    /** Runs a phase unless the run is already VOID. */
+    /** Runs a phase unless the attempt is already VOID. */
     void unlessVoid(Phase phase, RunStep runStep) {
         noteInterrupt(phase);
         if (!isVoid) {
@@ -72,7 +72,7 @@ final class RunSteps {
             voidedByInterrupt("interrupted during the phase '" + phase.label() + "'", stopped);
             shown.failed(aborting.because().map(why -> "aborted").orElse("interrupted"));
         } catch (Throwable failed) { // Including Errors: the fault must still be rolled back.
-            var what = RunRecorder.said(failed);
+            var what = AttemptRecorder.said(failed);
             voided(reason(phase, failed), "could not " + phase.label() + ": " + what, failed);
             shown.failed(what);
         }
@@ -107,7 +107,7 @@ final class RunSteps {
         }
     }
 
-    /** Voids the run if it was interrupted. Clears the flag, so that the rollback is not interrupted too. */
+    /** Voids the attempt if it was interrupted. Clears the flag, so that the rollback is not interrupted too. */
     private void noteInterrupt(Phase next) {
         if (Thread.interrupted()) {
             voidedByInterrupt("interrupted before the phase '" + next.label() + "'", new InterruptedException());
@@ -124,7 +124,7 @@ final class RunSteps {
         }
     }
 
-    /** Voids the run after an external interrupt, which {@link #restoreInterrupt} later restores. */
+    /** Voids the attempt after an external interrupt, which {@link #restoreInterrupt} later restores. */
     void interrupted(String why, InterruptedException stopped) {
         interrupted = true;
         voided(Reason.INTERRUPTED, why, stopped);
@@ -142,7 +142,7 @@ final class RunSteps {
         return isVoid;
     }
 
-    /** The exception that made the run VOID, if any. */
+    /** The exception that made the attempt VOID, if any. */
     Optional<Throwable> cause() {
         return Optional.ofNullable(cause);
     }

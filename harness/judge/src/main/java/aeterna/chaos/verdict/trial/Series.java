@@ -1,4 +1,4 @@
-package aeterna.chaos.model.results;
+package aeterna.chaos.verdict.trial;
 
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;

@@ -1,4 +1,4 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict;
 
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -9,24 +9,24 @@ import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 
 /** Recognises a time limit that has passed by more than the host can excuse, before the observation is complete. */
-final class ClearMiss {
+public final class ClearMiss {
 
     private ClearMiss() {}
 
     /** Whether the promise has a limit that can be missed before the observation ends. */
-    static boolean isPossible(Promise promise) {
+    public static boolean isPossible(Promise promise) {
         return promise.limitsOutages() || (promise.limit().isPresent() && !promise.safety());
     }
 
     /** Whether its time is running. While a fault is in place, the health checks are meant to fail. */
-    static boolean hasBegun(Promise promise, History history) {
+    public static boolean hasBegun(Promise promise, History history) {
         return !promise.limitsHealthChecks()
                 || history.began().hold().kind() == Hold.Kind.ONE_SHOT
                 || history.began(Phase.REDUNDANT).isPresent();
     }
 
     /** @param finding the promise's, for a history that ends at that moment */
-    static boolean isCertain(Promise promise, Finding finding, History history, long moment) {
+    public static boolean isCertain(Promise promise, Finding finding, History history, long moment) {
         if (finding.verdict() != Verdict.BROKEN || !isPossible(promise) || !hasBegun(promise, history)) {
             return false;
         }

@@ -26,6 +26,8 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.Judgement;
+import aeterna.chaos.verdict.SpareCpu;
 import aeterna.chaos.workload.LedgerReader;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -50,9 +52,10 @@ import java.util.ServiceConfigurationError;
  * <p>A phase that fails or is interrupted <i>voids</i> the attempt. It then skips the phases that run {@link #unlessVoid}. Those that run
  * {@link #always} still remove the fault and read the writes back, so that data loss is found in any case.
  *
- * <p>A run that judges {@linkplain #safetyOnly only safety} plays a schedule in the second state, and measures no recovery in the third.
+ * <p>An attempt that judges {@linkplain #safetyOnly only safety} plays a schedule in the second state, and measures no recovery in the
+ * third.
  */
-final class Run {
+final class Attempt {
     /** The prefix of the VOID reason of a dry run. Released programs recognise it through {@link Runner#previewed}. */
     static final String DRY_RUN = "dry run, nothing was touched: ";
 
@@ -70,11 +73,11 @@ final class Run {
     private final Experiment experiment;
     private final Testbed testbed;
     private final Timekeeper time;
-    private final RunContext runContext;
+    private final AttemptContext runContext;
     private final StopConditions stops;
-    private final RunRecorder recorder;
-    private final RunSteps steps;
-    private final RunGuard guard;
+    private final AttemptRecorder recorder;
+    private final AttemptSteps steps;
+    private final AttemptGuard guard;
     private final AbortConditions aborting;
     private final CheckWatch steadiness;
     private final RunningFault fault;
@@ -98,13 +101,13 @@ final class Run {
     /** When the clients seemed to have recovered while the fault was held. */
     private long seemedRecovered;
 
-    Run(
+    Attempt(
             Experiment experiment,
             Testbed testbed,
             Timekeeper time,
             Journal journal,
             HistoryFile histories,
-            RunContext runContext,
+            AttemptContext runContext,
             Progress progress,
             StopConditions stops) {
         this.experiment = experiment;
@@ -123,15 +126,15 @@ final class Run {
                 experiment.promises().stream().map(Promise::toString).toList(),
                 Entry.FORMAT,
                 experiment.judging()));
-        recorder = new RunRecorder(recording, time);
+        recorder = new AttemptRecorder(recording, time);
         if (experiment.safetyOnly()) {
             recorder.ignoreTiming();
         }
         aborting = testbed.disposable()
-                ? new AbortConditions(experiment.abortUnless(), time, RunGuard.INTERVAL)
+                ? new AbortConditions(experiment.abortUnless(), time, AttemptGuard.INTERVAL)
                 : new AbortConditions(requiredByOthers(testbed), time, WATCH);
-        steps = new RunSteps(recorder, time, progress, aborting, experiment.budget());
-        guard = new RunGuard(testbed, time, recorder, steps);
+        steps = new AttemptSteps(recorder, time, progress, aborting, experiment.budget());
+        guard = new AttemptGuard(testbed, time, recorder, steps);
         steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, recorder::record);
         clients = new RunningClients(experiment, runContext.ledger(), time, recorder, guard);
         fault = new RunningFault(experiment, testbed, time, journal, recorder, guard);
@@ -155,11 +158,11 @@ final class Run {
         return experiment.safetyOnly();
     }
 
-    void unlessVoid(Phase phase, RunSteps.RunStep runStep) {
+    void unlessVoid(Phase phase, AttemptSteps.RunStep runStep) {
         steps.unlessVoid(phase, runStep);
     }
 
-    void always(Phase phase, RunSteps.RunStep runStep) {
+    void always(Phase phase, AttemptSteps.RunStep runStep) {
         steps.always(phase, runStep);
     }
 
@@ -208,11 +211,12 @@ final class Run {
 
     void computeFloor() throws InterruptedException {
         var fault = experiment.fault();
-        var known = recorder.attempt("floor", RunRecorder.LOOK, fault::floor).flatMap(floor -> floor);
+        var known =
+                recorder.attempt("floor", AttemptRecorder.LOOK, fault::floor).flatMap(floor -> floor);
         if (known.isPresent()) {
             record(whileHeld(known.get()), false);
         } else {
-            recorder.attempt("floor", RunRecorder.LOOK, () -> fault.nodeDetection(testbed))
+            recorder.attempt("floor", AttemptRecorder.LOOK, () -> fault.nodeDetection(testbed))
                     .flatMap(floor -> floor)
                     .ifPresent(floor -> record(whileHeld(floor), true));
         }
@@ -239,7 +243,7 @@ final class Run {
     void startWorkloads() throws Exception {
         for (var observers : List.of(runContext.observers(), experiment.observers())) {
             for (var observer : observers) {
-                recorder.attempt("observer", RunRecorder.LOOK, () -> observer.watch(recorder))
+                recorder.attempt("observer", AttemptRecorder.LOOK, () -> observer.watch(recorder))
                         .ifPresent(watches::add);
             }
         }
@@ -261,7 +265,7 @@ final class Run {
         aborting.require();
         fault.verifyIdentity();
         var hit = injection.prepare().hit();
-        recorder.tryTo("observer", RunRecorder.LOOK, () -> watches.forEach(watch -> watch.beforeFault(hit)));
+        recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(watch -> watch.beforeFault(hit)));
         // Following the logs of whole nodes saturates the host for a moment. Requests that this delays would count
         // towards the outage.
         if (!hit.nodes().isEmpty()) {
@@ -283,7 +287,7 @@ final class Run {
                 .forEach(limit -> waitDiagnosis.askAfter(limit, () -> clients.served(injectedAt)));
     }
 
-    /** Takes the place of the injection, the witness and the hold in a run that judges only safety. */
+    /** Takes the place of the injection, the witness and the hold in an attempt that judges only safety. */
     void playSchedule() throws Exception {
         aborting.require();
         fault.verifyIdentity();
@@ -291,7 +295,7 @@ final class Run {
         hold();
     }
 
-    /** Takes the place of the observation in such a run. */
+    /** Takes the place of the observation in such an attempt. */
     void awaitReturn() throws Exception {
         if (awaitsStack()) {
             new StackReturn(experiment, time, recorder, steadiness, schedule.orElseThrow()).await();
@@ -312,7 +316,7 @@ final class Run {
         landedAt = time.nanos();
         seemedRecovered = landedAt;
         if (fault.isUpgrade() && !fault.stuck()) {
-            recorder.tryTo("observer", RunRecorder.LOOK, () -> watches.forEach(Observer.Watch::upgraded));
+            recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::upgraded));
         }
     }
 
@@ -342,7 +346,7 @@ final class Run {
 
     private void beforeEnd() throws InterruptedException {
         if (fault.isUpgrade()) {
-            recorder.tryTo("observer", RunRecorder.LOOK, () -> watches.forEach(Observer.Watch::beforeEnd));
+            recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::beforeEnd));
         }
     }
 
@@ -476,7 +480,7 @@ final class Run {
         }
         // If the clients get no responses, the read-back needs a repair first.
         var patient = (!steps.isVoid() || awaitsStack()) && (answered || cameBack() || repairForReadBack());
-        clients.readBack(patient ? experiment.timeout() : RunRecorder.CLEANUP_TIMEOUT, answered);
+        clients.readBack(patient ? experiment.timeout() : AttemptRecorder.CLEANUP_TIMEOUT, answered);
     }
 
     private boolean cameBack() {
@@ -485,7 +489,7 @@ final class Run {
 
     /** Repairs the stack only after the clients and health checks have stopped, so that no measurement benefits. */
     private boolean repairForReadBack() throws InterruptedException {
-        var done = recorder.attempt("repair", RunRecorder.CLEANUP_TIMEOUT, runContext.repair())
+        var done = recorder.attempt("repair", AttemptRecorder.CLEANUP_TIMEOUT, runContext.repair())
                 .orElse(List.of());
         done.forEach(what -> recorder.trouble("repair before the read-back", what));
         return !done.isEmpty();
@@ -496,12 +500,12 @@ final class Run {
         for (var evidence : runContext.evidence()) {
             recorder.tryTo(
                     evidence.toString(),
-                    RunRecorder.CLEANUP_TIMEOUT,
+                    AttemptRecorder.CLEANUP_TIMEOUT,
                     () -> evidence.collect(Files.createDirectories(runContext.folder())));
         }
         Bystanders.of(recorder.history(), time.nanos()).forEach(recorder::record);
         for (var watch : watches) {
-            recorder.tryTo("observer", RunRecorder.LOOK, watch::close);
+            recorder.tryTo("observer", AttemptRecorder.LOOK, watch::close);
         }
         recorder.save();
     }
@@ -509,7 +513,7 @@ final class Run {
     Result judge() {
         recorder.record(new Entry.PhaseBegan(time.nanos(), Phase.JUDGE));
         var history = recorder.history();
-        var judgement = Judgement.of(experiment, history);
+        var judgement = experiment.judge(history);
         ServiceMeter.of(history)
                 .ifPresent(levels -> recorder.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
         ReleaseMeter.of(history, experiment.promises(), time.nanos()).forEach(recorder::record);
@@ -544,7 +548,7 @@ final class Run {
         return judgement.verdict() == Verdict.BROKEN
                 || (judgement.verdict() == Verdict.HELD
                         && recorder.history().isUpgrade()
-                        && judgement.findings().stream().anyMatch(Run::isNotableOutage));
+                        && judgement.findings().stream().anyMatch(Attempt::isNotableOutage));
     }
 
     private static boolean isNotableOutage(Finding finding) {
@@ -558,12 +562,15 @@ final class Run {
     private boolean diagnose() {
         for (var diagnosis : runContext.diagnoses()) {
             try {
-                recorder.attempt("explanation", RunRecorder.CLEANUP_TIMEOUT, () -> diagnosis.apply(recorder.history()))
+                recorder.attempt(
+                                "explanation",
+                                AttemptRecorder.CLEANUP_TIMEOUT,
+                                () -> diagnosis.apply(recorder.history()))
                         .ifPresent(entries -> entries.forEach(recorder::record));
             } catch (InterruptedException stopped) {
                 return false;
             } catch (LinkageError | ServiceConfigurationError | StackOverflowError | AssertionError failed) {
-                recorder.trouble("explanation", RunRecorder.said(failed));
+                recorder.trouble("explanation", AttemptRecorder.said(failed));
             }
         }
         return true;

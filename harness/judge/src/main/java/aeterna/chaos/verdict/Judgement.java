@@ -1,4 +1,4 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict;
 
 import aeterna.chaos.check.ClientReach;
 import aeterna.chaos.check.ClientReach.UnreachedTargets;
@@ -15,8 +15,10 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,7 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>BROKEN if a promise or an implicit check is BROKEN.
- *   <li>VOID if the run was <i>voided</i>, for example by a failed witness, or if a step of its schedule was <i>missed</i>.
+ *   <li>VOID if the attempt was <i>voided</i>, for example by a failed witness, or if a step of its schedule was <i>missed</i>.
  *   <li>VOID if a promise is VOID.
  *   <li>VOID if no client reaches the fault's target.
  *   <li>HELD.
@@ -39,7 +41,7 @@ import java.util.stream.Collectors;
  * <p>Before that, the first of these rules that applies can turn a promise's own finding into VOID:
  *
  * <ol>
- *   <li>In a voided run, only a safety violation stands. After an interruption, so does a {@link ClearMiss}.
+ *   <li>In a voided attempt, only a safety violation stands. After an interruption, so does a {@link ClearMiss}.
  *   <li>If the fault is <i>stuck</i>, such as a drain that never completes, only safety promises stand. The implicit check that
  *       the fault completes is then BROKEN.
  *   <li>After a missed step, a miss stands, but a kept promise proves nothing about the whole schedule.
@@ -49,7 +51,8 @@ import java.util.stream.Collectors;
  *
  * @param notTested what a HELD verdict does not cover
  */
-record Judgement(Verdict verdict, Reason reason, String because, List<Finding> findings, Optional<String> notTested) {
+public record Judgement(
+        Verdict verdict, Reason reason, String because, List<Finding> findings, Optional<String> notTested) {
     /** The time for a reaction whose promise has no limit. */
     private static final Duration USUAL_REACTION = Duration.ofSeconds(30);
 
@@ -57,15 +60,20 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         this(verdict, reason, because, findings, Optional.empty());
     }
 
-    /** The declared promises in their order, then the implicit checks that failed. */
-    static Judgement of(Experiment experiment, History history) {
+    /**
+     * The declared promises in their order, then the implicit checks that failed.
+     *
+     * @param waived the ids of the implicit checks to leave out
+     * @param safetyOnly whether the final state is not judged
+     */
+    public static Judgement of(List<Promise> promises, Collection<String> waived, boolean safetyOnly, History history) {
         var voided = history.first(Entry.Voided.class);
         var stuck = history.first(RunEvent.FaultStuck.class)
                 .map(fault -> new Entry.Voided(fault.at(), "the fault did not complete", Reason.STUCK));
         var missed = history.first(StepEvent.StepMissed.class)
                 .map(step -> new Entry.Voided(step.at(), step.because(), step.reason()));
         var starvation = CpuStarvation.of(history);
-        var declared = experiment.promises().stream()
+        var declared = promises.stream()
                 .map(promise -> {
                     var finding = judge(promise, history);
                     var unproven = promise.safety() ? voided : voided.or(() -> stuck);
@@ -80,12 +88,12 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 })
                 .toList();
         var implicit = new ArrayList<>(ImplicitChecks.safety(history, declared));
-        if (voided.isEmpty() && stuck.isEmpty() && !experiment.safetyOnly()) {
+        if (voided.isEmpty() && stuck.isEmpty() && !safetyOnly) {
             implicit.addAll(ImplicitChecks.finalState(declared));
         }
         var findings = new ArrayList<>(declared);
         implicit.stream()
-                .filter(check -> experiment.waived().stream().noneMatch(id -> PromiseIds.covers(id, check.id())))
+                .filter(check -> waived.stream().noneMatch(id -> PromiseIds.covers(id, check.id())))
                 .map(check -> weigh(check, judge(check, history), starvation))
                 .filter(finding -> finding.missed()
                         || finding.reason() == Reason.HARNESS_ERROR
@@ -95,7 +103,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .or(() -> voided.or(() -> missed)
                         .map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
                 .or(() -> decidedBy(Verdict.VOID, findings))
-                .orElseGet(() -> allKept(history, experiment.promises(), findings));
+                .orElseGet(() -> allKept(history, promises, findings));
     }
 
     /** Whether the limit had clearly passed, with the fault verified, when the user interrupted the run. */
@@ -149,7 +157,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                         && why.at() - history.injectedAt().orElseThrow() > allowed.toNanos());
     }
 
-    /** Clients that run in pods void a run without a reason code when their records are lost. */
+    /** Clients that run in pods void an attempt without a reason code when their records are lost. */
     private static Reason reason(Entry.Voided why) {
         return why.reason() == Reason.NONE ? Reason.PROBER_STALLED : why.reason();
     }
@@ -158,7 +166,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         try {
             return promise.judge(history);
         } catch (RuntimeException crashed) {
-            return Finding.of(promise, Verdict.VOID, "the checker crashed: " + RunRecorder.said(crashed))
+            return Finding.of(promise, Verdict.VOID, "the checker crashed: " + Words.withCause(crashed))
                     .withReason(Reason.HARNESS_ERROR);
         }
     }

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.verdict.LoadLevel;
 import aeterna.chaos.workload.RunLedger;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /**
- * The environment of a run.
+ * The environment of an attempt.
  *
  * @param setting recorded in the history
  * @param observers watch the cluster while the clients run
@@ -24,7 +25,7 @@ import java.util.function.Function;
  * @param ledger shared by all experiments of a run
  * @param diagnoses applied in order to a BROKEN history; their entries are added to it
  */
-public record RunContext(
+public record AttemptContext(
         Setting setting,
         List<Observer> observers,
         List<Observer> unserved,
@@ -35,14 +36,14 @@ public record RunContext(
         RunLedger ledger,
         List<Function<History, List<Entry>>> diagnoses,
         LoadLevel load) {
-    public RunContext {
+    public AttemptContext {
         unserved = List.copyOf(unserved);
         observers = List.copyOf(observers);
         evidence = List.copyOf(evidence);
         diagnoses = List.copyOf(diagnoses);
     }
 
-    public RunContext(Setting setting, List<Observer> observers, List<Evidence> evidence, Path folder) {
+    public AttemptContext(Setting setting, List<Observer> observers, List<Evidence> evidence, Path folder) {
         this(
                 setting,
                 observers,
@@ -57,9 +58,9 @@ public record RunContext(
     }
 
     /** This context with the load that applies to an experiment, which its setting then records. */
-    RunContext fitting(Experiment experiment) {
+    AttemptContext fitting(Experiment experiment) {
         var level = experiment.canLower(load) ? load : LoadLevel.UNCHANGED;
-        return new RunContext(
+        return new AttemptContext(
                 setting.fitted(level.percent()),
                 observers,
                 unserved,

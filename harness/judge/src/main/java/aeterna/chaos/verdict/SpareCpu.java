@@ -1,4 +1,4 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict;
 
 import aeterna.chaos.attribution.IntervalIndex;
 import aeterna.chaos.check.Outages;
@@ -43,7 +43,7 @@ public final class SpareCpu {
     private SpareCpu() {}
 
     /** The shortage in the last seconds; empty if a failover has enough CPU, or the host is not measured. */
-    static Optional<RunEvent.CpuShortage> shortage(History history, long now, Experiment experiment, LoadLevel load) {
+    public static Optional<RunEvent.CpuShortage> shortage(History history, long now, double faultCpus, LoadLevel load) {
         var loads = loadsBefore(history, now);
         if (loads.size() < LEAST_SAMPLES) {
             return Optional.empty();
@@ -51,7 +51,7 @@ public final class SpareCpu {
         var users = users(loads);
         var lowers = load.mayFall() && users.map(SpareCpu::halvingMatters).orElse(true);
         // The higher demand only lowers the load. It never makes a host count as overloaded.
-        var wanted = lowers ? wanted(experiment, load.percent()) : NEEDED;
+        var wanted = lowers ? wanted(faultCpus, load.percent()) : NEEDED;
         // A median would hide a stack that saturates the host every few seconds.
         var idle = mean(loads, SpareCpu::idle);
         if (idle >= wanted) {
@@ -84,19 +84,18 @@ public final class SpareCpu {
     }
 
     /** The idle CPUs that an experiment wants before rates of that percentage are halved. */
-    private static double wanted(Experiment experiment, int percent) {
-        var fault = experiment.fault().hostCpus();
+    private static double wanted(double fault, int percent) {
         return percent == ExperimentConditions.FULL_RATE
                 ? AT_FULL_RATES + fault
                 : Math.max(AT_HALF_RATES, NEEDED + fault);
     }
 
     /** Whether the next experiment would probably have enough CPU at twice the rates of that attempt. True if that is unknown. */
-    public static boolean allowsDoubling(History attempt, Experiment next) {
+    public static boolean allowsDoubling(History attempt, double faultCpus) {
         var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
         // The median leaves out the start of the clients and the fault's preparation.
         return loads.size() < LEAST_SAMPLES
-                || median(loads, SpareCpu::idle) >= wanted(next, 2 * attempt.fittedPercent()) + DOUBLING;
+                || median(loads, SpareCpu::idle) >= wanted(faultCpus, 2 * attempt.fittedPercent()) + DOUBLING;
     }
 
     private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {
@@ -112,7 +111,7 @@ public final class SpareCpu {
     }
 
     /** Whether the host has had idle CPU time in a whole sample since that moment, or is not measured. */
-    static boolean calmAfter(History history, long moment) {
+    public static boolean calmAfter(History history, long moment) {
         return history.last(RunEvent.CpuWaited.class)
                 .flatMap(sample -> sample.host()
                         .flatMap(RunEvent.HostLoad::idle)
@@ -125,7 +124,7 @@ public final class SpareCpu {
     }
 
     /** The outage in which the host was saturated for longest; empty if it was in none. */
-    static Optional<RunEvent.OutageSaturated> duringOutage(History history, long now) {
+    public static Optional<RunEvent.OutageSaturated> duringOutage(History history, long now) {
         var samples = history.all(Entry.Saturated.class).toList();
         if (samples.isEmpty() || history.injectedAt().isEmpty()) {
             return Optional.empty();

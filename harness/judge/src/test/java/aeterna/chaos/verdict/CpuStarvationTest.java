@@ -1,4 +1,4 @@
-package aeterna.chaos.run;
+package aeterna.chaos.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

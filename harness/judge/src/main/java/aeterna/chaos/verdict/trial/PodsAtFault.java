@@ -1,4 +1,4 @@
-package aeterna.chaos.model.results;
+package aeterna.chaos.verdict.trial;
 
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry.PodSeen;
