@@ -272,7 +272,7 @@ public final class CauseRules implements Explainer {
                                 found.isPresent()
                                         ? Stream.empty()
                                         : new FaultEvidence(facts, period).sentences().stream(),
-                                PodRequests.sentence(facts, period).stream())
+                                PodRequests.sentence(facts, period).filter(any -> !path.isEmpty()).stream())
                         .toList());
     }
 }

@@ -23,10 +23,8 @@ record FaultEvidence(Facts facts, Spans period) {
                 .map(later -> later.planned().hit())
                 .reduce(facts.injected().hit(), BlastRadius::and);
         var sentences = new ArrayList<String>();
-        sentences.add(
-                hit.pods().isEmpty() && hit.nodes().isEmpty()
-                        ? "The fault was: " + facts.history.began().fault() + "."
-                        : "The fault hit " + facts.names(hit) + ".");
+        sentences.add("The fault was: " + facts.history.began().fault() + "."
+                + (hit.pods().isEmpty() && hit.nodes().isEmpty() ? "" : " It hit " + facts.names(hit) + "."));
         var path = facts.history.externalClients().stream()
                 .flatMap(client -> Hop.of(facts, client).stream())
                 .toList();

@@ -64,12 +64,12 @@ final class Story {
                 pod -> pod.in(PodStep.UNREACHABLE).since(facts.fault).start(),
                 "was marked not Ready",
                 "were marked not Ready");
-        loss(
-                losses,
-                workload,
-                pod -> facts.isDisabled(pod) ? facts.silencedAt(pod) : pod.stopped(),
-                "stopped",
-                "stopped");
+        // A pod can go on serving for its whole grace period.
+        var stopped = workload.before().stream()
+                        .anyMatch(pod -> pod.in(PodStep.TERMINATING).length() > 5 * Facts.BLUR)
+                ? "began to stop"
+                : "stopped";
+        loss(losses, workload, pod -> facts.isDisabled(pod) ? facts.silencedAt(pod) : pod.stopped(), stopped, stopped);
         loss(losses, workload, pod -> pod.exits().stream().findFirst().orElse(Spans.NEVER), "restarted", "restarted");
         loss(
                 losses,

@@ -26,7 +26,7 @@ class FaultEvidenceTest {
         assertThat(found.observations())
                 .hasSize(3)
                 .startsWith(
-                        "The fault hit the pods web-1, web-2, web-3.",
+                        "The fault was: a fault. It hit the pods web-1, web-2, web-3.",
                         "web-1, web-2, web-3 stayed in Service web, and Ready.");
         assertThat(found.observations().get(2))
                 .contains("visitor")
@@ -40,7 +40,9 @@ class FaultEvidenceTest {
 
         assertThat(scene.broken("custom").observations())
                 .containsExactly(
-                        "The fault hit the pod web-1.", "web-1 left Service web at 0 s.", "No request failed.");
+                        "The fault was: a fault. It hit the pod web-1.",
+                        "web-1 left Service web at 0 s.",
+                        "No request failed.");
     }
 
     @Test
