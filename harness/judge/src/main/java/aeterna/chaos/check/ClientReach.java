@@ -122,7 +122,7 @@ public final class ClientReach {
                         && !history.scheduled())
                 .map(any -> new UnreachedTargets(
                         false,
-                        "the fault hit a replica without traffic: clients and callers were connected only to other pods than "
+                        "the fault hit a replica without traffic: no client or caller was connected to "
                                 + Words.first(
                                         NAMED,
                                         hit.stream()

@@ -25,7 +25,7 @@ public final class ClearMiss {
                 || history.began(Phase.REDUNDANT).isPresent();
     }
 
-    /** @param finding the promise's, for a history that ends at that moment */
+    /** Whether the finding, which is the promise's for a history that ends at that moment, is such a miss. */
     public static boolean isCertain(Promise promise, Finding finding, History history, long moment) {
         if (finding.verdict() != Verdict.BROKEN || !isPossible(promise) || !hasBegun(promise, history)) {
             return false;
