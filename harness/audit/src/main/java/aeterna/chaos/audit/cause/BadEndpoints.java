@@ -180,8 +180,11 @@ record BadEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
                                 "unreachable-endpoint",
                                 workload,
                                 kept + ". The pod stayed Ready during the network fault.")
-                        .advising("Use a readiness probe that fails while the pod cannot reach the peers that it needs."
-                                + " If callers cannot reach the pod, let them time out and retry on another one.");
+                        .advising(
+                                // A probe that checks a shared dependency would take every pod out when that fails.
+                                workload.before().stream().filter(facts::isHit).count() > hit.size()
+                                        ? "Use a readiness probe that fails while the pod cannot reach the peers that it needs."
+                                        : "Let the callers or a proxy time out and retry on another pod.");
             }
             return (probe.isEmpty()
                             ? FoundCause.of(

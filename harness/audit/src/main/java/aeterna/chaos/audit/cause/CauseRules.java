@@ -251,6 +251,8 @@ public final class CauseRules implements Explainer {
                 && facts.history.first(RunEvent.FaultStuck.class).isEmpty()) {
             if (facts.history.isUpgrade()) {
                 story.add(facts.rollback, "the rollback began");
+            } else if (facts.history.all(Finding.class).anyMatch(one -> one.reason() == Reason.ENDED_BY_HEALING)) {
+                story.addEdge(facts.history.removalBegan().orElse(facts.held.end()), "the fault was removed");
             } else {
                 story.add(facts.held.end(), "the fault was removed");
             }

@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The requests that broke a promise.
@@ -34,25 +36,40 @@ record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outag
     private static final Pattern UNANSWERED = Pattern.compile(
             "(?i)^(?!HTTP \\d).*(" + REFUSED.pattern() + "|reset|end of stream|EOF|broken pipe|unreachable|no route)");
 
-    /** The longest outage of a finding or, if it has none, the errors of the client that had most. */
+    /**
+     * The longest outage of a finding or, if it has none, the errors of the client that failed for longest. A recovery time begins with
+     * the first error of any client, so among equally long outages it is again the client that failed for longest.
+     */
     static Optional<Failure> of(Facts facts, Finding finding) {
         var from = PromiseIds.covers("recoveryAfterHealing", finding.id()) ? facts.held.end() : facts.fault;
-        var outage =
-                finding.outages().stream().max(Comparator.comparingLong(one -> one.to() - Math.max(from, one.from())));
+        ToLongFunction<Outage> length = one -> one.to() - Math.max(from, one.from());
+        var longest = finding.outages().stream().mapToLong(length).max().orElse(0);
         return facts.history.externalClients().stream()
-                .filter(client ->
-                        outage.map(one -> one.client().equals(client.name())).orElse(true))
-                .map(client -> {
+                .flatMap(client -> {
+                    var outage = finding.outages().stream()
+                            .filter(one -> one.client().equals(client.name())
+                                    && length.applyAsLong(one) >= longest - Facts.BLUR)
+                            .max(Comparator.comparingLong(length));
+                    if (outage.isEmpty() && !finding.outages().isEmpty()) {
+                        return Stream.empty();
+                    }
                     var all = sinceFault(facts, client);
                     var bad = all.stream()
                             .filter(op -> isBad(client, op) && op.ended() >= from)
                             .filter(op -> outage.map(one -> op.ended() >= one.from() && op.scheduled() <= one.to())
                                     .orElse(true))
                             .toList();
-                    return new Failure(client, all, bad, outage, finding.limit());
+                    return Stream.of(new Failure(client, all, bad, outage, finding.limit()));
                 })
                 .filter(failure -> !failure.bad.isEmpty())
-                .max(Comparator.comparingInt(failure -> failure.bad.size()));
+                // The longest outage gives way only to a client that failed for much longer.
+                .max(Comparator.comparingDouble(failure -> (double) failure.bad.size()
+                        * failure.client.spacing().toNanos()
+                        * (failure.outage
+                                        .filter(one -> length.applyAsLong(one) == longest)
+                                        .isPresent()
+                                ? 1
+                                : MOST)));
     }
 
     static List<Op> sinceFault(Facts facts, Client client) {

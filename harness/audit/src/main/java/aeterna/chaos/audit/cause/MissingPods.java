@@ -340,7 +340,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                             never ? "never-ready" : "slow-start",
                             workload,
                             never ? ProbeFixes.place(workload.container(state.container()), probe) : Optional.empty(),
-                            "A pod of " + workload.title() + " ran for " + ran
+                            "The pod " + pod.name() + " of " + workload.title() + " ran for " + ran
                                     + (never ? " without becoming Ready" + failure : " before it was Ready."));
                 });
     }

@@ -37,9 +37,13 @@ record PodRequests(PodLife pod, List<Op> all, List<Op> bad) {
         return List.copyOf(byUid.values());
     }
 
-    /** The failed requests by pod; empty if none is known to have reached a pod. */
+    /** The failed requests by pod; empty unless most of them are known to have reached one. */
     static Optional<String> sentence(Facts facts, Spans period) {
         var pods = in(facts, period);
+        var failed = facts.history.externalClients().stream()
+                .flatMap(client -> Failure.sinceFault(facts, client).stream().filter(op -> Failure.isBad(client, op)))
+                .filter(op -> period.contains(op.scheduled()))
+                .count();
         return Optional.of(pods.stream()
                         .sorted(Comparator.<PodRequests>comparingInt(one -> -one.bad.size())
                                 .thenComparing(one -> one.pod.name()))
@@ -50,7 +54,8 @@ record PodRequests(PodLife pod, List<Op> all, List<Op> bad) {
                                 ", ",
                                 "Failed requests by pod: ",
                                 pods.size() > NAMED ? ", and no more at any other pod." : ".")))
-                .filter(any -> pods.stream().anyMatch(one -> !one.bad.isEmpty()));
+                .filter(any ->
+                        2L * pods.stream().mapToInt(one -> one.bad.size()).sum() > failed);
     }
 
     /** The same without the requests that the pod's shutdown may have cut off. */

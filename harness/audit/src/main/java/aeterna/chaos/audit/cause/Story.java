@@ -70,7 +70,15 @@ final class Story {
                 ? "began to stop"
                 : "stopped";
         loss(losses, workload, pod -> facts.isDisabled(pod) ? facts.silencedAt(pod) : pod.stopped(), stopped, stopped);
-        loss(losses, workload, pod -> pod.exits().stream().findFirst().orElse(Spans.NEVER), "restarted", "restarted");
+        loss(
+                losses,
+                workload,
+                pod -> pod.exits().stream()
+                        .filter(any -> !facts.isDisabled(pod))
+                        .findFirst()
+                        .orElse(Spans.NEVER),
+                "restarted",
+                "restarted");
         loss(
                 losses,
                 workload,

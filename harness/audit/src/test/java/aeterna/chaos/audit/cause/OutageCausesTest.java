@@ -829,4 +829,16 @@ class OutageCausesTest {
 
         cause(scene.failing(1, 20, REFUSED).outage(), id, "web").noPatch();
     }
+
+    @Test
+    void aLateRestartIsNotTheCauseBecauseAnotherClientNoticedOnlyThat() {
+        scene.workload("web", 1, container("livenessProbe: {httpGet: {path: /live, port: 8080}}"));
+        scene.pod("web-1")
+                .event(29, "Killing", "Container main failed liveness probe, will be restarted")
+                .restarts(30, 0, "Completed")
+                .is(45, PodStep.READY);
+        noCause(scene.alsoFailing("visitor read other", 30, 45.5)
+                .failing(0, 45, "timeout")
+                .outage());
+    }
 }

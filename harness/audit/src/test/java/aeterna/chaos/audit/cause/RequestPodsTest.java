@@ -57,8 +57,8 @@ class RequestPodsTest {
 
     @Test
     void portsThatMatchOnlyByChanceNameNoPod() {
-        scene.workload("web", 2).failing(5, 20, "HTTP 500");
-        for (var second = 0; second < 20; second++) {
+        scene.workload("web", 2).failing(6, 6.05, "HTTP 500");
+        for (var second : List.of(0, 1, 2, 3, 6)) {
             var scheduled = Scene.at(second) + 1000;
             scene.add(new Diagnostic.PortsUsed(scheduled, "visitor read new", Map.of(scheduled, 40_000 + second)));
         }

@@ -49,7 +49,7 @@ class RoutingCausesTest {
         cause(
                         aPodLosesItsNetwork().failing(0.1, 30, "timeout").outage(),
                         "unreachable-endpoint",
-                        "web that did not serve them")
+                        "web, which did not serve them")
                 .advises();
     }
 

@@ -57,6 +57,7 @@ final class Scene {
     private final Set<String> hitNodes = new TreeSet<>();
     private final List<Undo> undo = new ArrayList<>();
     private Op.Kind kind = Op.Kind.READ;
+    private final List<Outage> otherOutages = new ArrayList<>();
     private boolean unchecked;
     private List<ScenePod> turns = List.of();
     private Duration limit = Duration.ofSeconds(5);
@@ -252,6 +253,19 @@ final class Scene {
                 CLIENT, kind, Op.Connection.NEW, at(sent), at(sent), at(ended), Op.Outcome.FAIL, "", "reset", "", 0));
     }
 
+    /** A second client, which fails in that time. */
+    Scene alsoFailing(String client, double from, double to) {
+        add(new Entry.ClientBegan(
+                at(-5),
+                new Client(client, kind, Op.Connection.NEW, Duration.ofMillis(100), Duration.ofSeconds(2), 25)));
+        for (var tenth = (int) (10 * from); tenth < 10 * to; tenth++) {
+            var due = at(tenth / 10.0);
+            add(new Op(client, kind, Op.Connection.NEW, due, due, due + 1000, Op.Outcome.FAIL, "", REFUSED, "", 0));
+        }
+        otherOutages.add(new Outage(client, at(0), at(to), Duration.ofSeconds((long) to), Duration.ZERO, false, false));
+        return this;
+    }
+
     Scene writingUnchecked() {
         unchecked = true;
         return this;
@@ -332,7 +346,7 @@ final class Scene {
                 Optional.of(Duration.ofSeconds(END + 5)).filter(any -> promise.startsWith("scaleOut")),
                 Duration.ZERO,
                 "",
-                outages,
+                Stream.concat(outages.stream(), otherOutages.stream()).toList(),
                 promise,
                 reason));
         var topology = new TopologyFile(Path.of("kind-config")).read("three-zones");
