@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.Printed;
-import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.junit.Verdicts;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -82,10 +81,6 @@ class AssertionMessageTest {
 
     private static History history(String name, Finding finding, Entry... more) {
         return history(name, Trial.ONLY, finding, more);
-    }
-
-    private static List<String> lines(int columns, boolean verbose, List<History> histories) {
-        return Printed.lines(Printed.report(histories), new TextLayout(columns, false), verbose);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                             .filter(one -> period.touches(
                                     one.line().first() - Facts.BLUR, one.line().last() + Facts.BLUR))
                             .filter(one -> !isRoutine(one)
+                                    || precededExit(one)
                                     || (lostData
                                             && ABOUT_DATA
                                                     .matcher(one.line().text())
@@ -55,15 +57,21 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                 .toList();
     }
 
-    /** The last error of a container that exited says why it did, however often its peers complain. */
+    /** The last error and the last line of a container that exited say why it did, however often its peers complain. */
     private boolean precededExit(Logged one) {
-        var at = one.line().last();
-        return Diagnostic.LogLine.alarms(one.line().text())
-                && one.pod().exits().stream().anyMatch(exit -> Math.abs(exit - at) < Facts.BLUR)
+        return precededExit(one, Diagnostic.LogLine::first) || precededExit(one, Diagnostic.LogLine::last);
+    }
+
+    private boolean precededExit(Logged one, ToLongFunction<Diagnostic.LogLine> when) {
+        var at = when.applyAsLong(one.line());
+        var alarms = Diagnostic.LogLine.alarms(one.line().text());
+        return one.pod().exits().stream()
+                        .anyMatch(exit -> Math.abs(exit - at) < Facts.BLUR
+                                && (alarms || (at < exit && !one.pod().wasKilledAt(exit))))
                 && facts.log(one.pod())
-                        .noneMatch(other -> Diagnostic.LogLine.alarms(other.text())
-                                && other.last() > at
-                                && other.last() < at + Facts.BLUR);
+                        .filter(other -> !alarms || Diagnostic.LogLine.alarms(other.text()))
+                        .mapToLong(when)
+                        .noneMatch(other -> other > at && other < at + (alarms ? Facts.BLUR : Spans.SECOND / 2));
     }
 
     /** A harmless line of a start. The last one before a long silence shows what the pod waited for. */

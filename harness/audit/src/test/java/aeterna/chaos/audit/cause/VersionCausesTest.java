@@ -202,4 +202,17 @@ class VersionCausesTest {
 
         assertThat(found.cause().orElseThrow().id()).isEqualTo("service-drops-running-pods");
     }
+
+    @Test
+    void theLastLineBeforeAnExitNeedNotReadLikeAnError() {
+        var fresh = VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE);
+        scene.pod("web-1")
+                .logs(2, 16, "warn peer lost")
+                .logs(2, 16, "warn no quorum")
+                .logs(2, 16, "warn retrying");
+        fresh.logs(7.9, 7.9, "starting")
+                .logs(8, 8, "member has already been bootstrapped")
+                .restarts(8.5, 1, "Error");
+        assertThat(scene.failing(2, 16, "HTTP 500").outage().logLines().get(0)).endsWith("bootstrapped");
+    }
 }

@@ -46,9 +46,7 @@ public record GeneratedApp(WebFramework framework, Set<AppTrait> traits, AppDefe
             case NONE -> false;
             case NO_WRITES, LONG_OUTAGE, LOAD_SHEDDING -> true;
             case NO_LOGIN, LATE_LOGIN, SOME_LOGINS_FAIL -> has(AppTrait.LOGIN);
-            // No run shows the final state of a job that outlasts the warm-up.
-            case STUCK_JOBS -> showsJobs && !has(AppTrait.QUICK_JOBS) && !has(AppTrait.SLOW_JOBS);
-            case FAILED_JOBS -> showsJobs && !has(AppTrait.QUICK_JOBS);
+            case STUCK_JOBS, FAILED_JOBS -> showsJobs && !has(AppTrait.QUICK_JOBS);
             case LATER_JOBS_FAIL -> showsJobs;
             case EMPTY_LIST -> !checked && !framework.pages && !has(AppTrait.DRAINING_LIST);
             case UNDONE_PAYMENTS -> checked && has(AppTrait.PAYMENT);

@@ -28,8 +28,8 @@ final class FieldStates {
 
     private final RecordField field;
     private final IntFunction<Optional<String>> words;
-    private final int goal;
     private final int mature;
+    private int goal;
 
     /** The values that records had before the goal, and after it. */
     private final Set<Integer> earlier;
@@ -62,6 +62,14 @@ final class FieldStates {
         Optional.ofNullable(values.put(record, value))
                 .ifPresent(old -> holders.get(old).clear(record));
         holders.computeIfAbsent(value, any -> new BitSet()).set(record);
+        if (isUnfinished() && isTrueGoal(value)) {
+            earlier.add(goal);
+            earlier.remove(value);
+            goal = value;
+            later.clear();
+            reached.clear();
+            reached.or(holders.get(value));
+        }
         if (value == goal) {
             reached.set(record);
             Optional.ofNullable(underWay.remove(record)).ifPresent(earlier::addAll);
@@ -70,6 +78,25 @@ final class FieldStates {
         } else if (inBaseline || field.isState()) {
             underWay.computeIfAbsent(record, any -> new HashSet<>()).add(value);
         }
+    }
+
+    /** Whether the warm-up ended before its jobs did. */
+    private boolean isUnfinished() {
+        return field.isState() && !earlier.isEmpty() && isUnderWay(words.apply(goal));
+    }
+
+    /** Whether most of the warm-up's records have gone on to that value. */
+    private boolean isTrueGoal(int value) {
+        var records = holders.get(value);
+        return words.apply(value)
+                        .filter(word -> !FAILURE.matcher(word).find() && !isUnderWay(Optional.of(word)))
+                        .isPresent()
+                && records.cardinality() >= BURST
+                && 3 * records.get(0, mature).cardinality() >= 2 * mature;
+    }
+
+    static boolean isUnderWay(Optional<String> state) {
+        return state.filter(UNDER_WAY.asMatchPredicate()).isPresent();
     }
 
     boolean reached(int record) {
@@ -89,15 +116,19 @@ final class FieldStates {
                 : Optional.of("'" + field.path() + "' is " + quoted(value) + " instead of " + quoted(goal));
     }
 
+    /** Why no unfinished job would be found; empty once it is known where jobs end. */
+    Optional<String> unknownGoal() {
+        return Optional.of("cannot find unfinished jobs, because '" + field.path() + "' was still " + quoted(goal)
+                        + " after the warm-up. Raise the observation's 'baseline'")
+                .filter(any -> isUnfinished());
+    }
+
     /** Why a record that wrongly stays at that value would not be found; empty if it would, or if the value is the only final one. */
     Optional<String> ambiguity(int value) {
-        if (field.isState()
-                && !earlier.isEmpty()
-                && words.apply(goal).filter(UNDER_WAY.asMatchPredicate()).isPresent()) {
-            return Optional.of("cannot find unfinished jobs, because '" + field.path() + "' was still " + quoted(goal)
-                    + " after the warm-up. Raise the observation's 'baseline'");
-        }
-        return field.isState() && value != goal && shortfall(value).isEmpty()
+        return field.isState()
+                        && !isUnfinished()
+                        && value != goal
+                        && shortfall(value).isEmpty()
                 ? Optional.of("accepts both " + quoted(goal) + " and " + quoted(value) + " as the final '"
                         + field.path() + "'")
                 : Optional.empty();

@@ -124,7 +124,10 @@ final class RecordChanges {
 
     /** The latest reason why a field's final state is not certain. */
     synchronized Optional<String> ambiguity() {
-        return ambiguity;
+        return states.values().stream()
+                .flatMap(known -> known.unknownGoal().stream())
+                .findFirst()
+                .or(() -> ambiguity);
     }
 
     private void learn(TrackedRecord own, FieldSums now) {
@@ -173,6 +176,11 @@ final class RecordChanges {
         if (!field.isState()) {
             return Optional.ofNullable(settled.get(field)).filter(any -> moving.containsKey(field));
         }
+        var underWay = mature.stream()
+                .map(reading -> reading.of(field))
+                .filter(value -> !Set.of(value).containsAll(moving.getOrDefault(field, Set.of()))
+                        && FieldStates.isUnderWay(fields.word(field, value)))
+                .findFirst();
         return mature.stream()
                 .filter(reading -> reading.has(field))
                 .collect(Collectors.groupingBy(reading -> reading.of(field), Collectors.counting()))
@@ -180,7 +188,9 @@ final class RecordChanges {
                 .stream()
                 .filter(count -> 3 * count.getValue() >= 2L * mature.size())
                 .map(Map.Entry::getKey)
-                .findFirst();
+                .findFirst()
+                // Later readings then show where the jobs end.
+                .or(() -> underWay);
     }
 
     private void follow(RecordField field, int goal, long matureAge) {
@@ -238,7 +248,10 @@ final class RecordChanges {
     /** The fault may have prevented the first reading. The record must then have the words that all others had, such as its status. */
     private boolean differs(TrackedRecord own, RecordField field, FieldSums now) {
         return own.first
-                .map(first -> first.has(field) && first.of(field) != now.of(field) && !isWithdrawn(field, now))
+                .map(first -> first.has(field)
+                        && first.of(field) != now.of(field)
+                        && !isWithdrawn(field, now)
+                        && !(first.of(field) == 0 && movedOn(first, now)))
                 .orElseGet(() -> unsettled(field, now) && !now.hasDigits(field));
     }
 
@@ -247,6 +260,16 @@ final class RecordChanges {
         return !now.has(field)
                 && !baseline.isEmpty()
                 && baseline.stream().noneMatch(reading -> reading.sums().has(field));
+    }
+
+    /** A job that finishes also fills in its result and its times, which the warm-up may have been too short to see. */
+    private boolean movedOn(FieldSums first, FieldSums now) {
+        return fields.all().stream()
+                .anyMatch(field -> field.isState()
+                        && !field.written()
+                        && moving.containsKey(field)
+                        && first.of(field) != now.of(field)
+                        && FieldStates.isUnderWay(fields.word(field, first.of(field))));
     }
 
     /** Whether the first reading came from a replica that lagged, as it rarely does. */

@@ -129,4 +129,20 @@ class RecordChangesTest {
         assertThat(write("later", "'worker': null, 'attempts': 0")).isPresent();
         assertThat(read("later", "'worker': 'west', 'attempts': 2")).isEmpty();
     }
+
+    @Test
+    void jobsThatOutlastTheWarmUpAreJudgedByWhereMostOfThemEnd() {
+        IntStream.range(0, 6).forEach(number -> write("key" + number, "'state': 'PENDING', 'result': null"));
+        time.pass(ofSeconds(8));
+        IntStream.range(0, 6).forEach(number -> read("key" + number, "'state': 'STARTED', 'result': null"));
+        changes.endBaseline();
+        time.pass(ofSeconds(30));
+
+        for (var number = 0; number < 5; number++) {
+            assertThat(read("key" + number, "'state': 'SUCCESS', 'result': 'sent'"))
+                    .isEmpty();
+        }
+        assertThat(changes.ambiguity()).isEmpty();
+        assertThat(read("key5", "'state': 'STARTED', 'result': null")).contains("state");
+    }
 }
