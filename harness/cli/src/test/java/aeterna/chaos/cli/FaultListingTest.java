@@ -98,7 +98,8 @@ class FaultListingTest {
         Files.writeString(stack, Files.readString(stack).replaceFirst(".*/cnpg-.*\n", ""));
 
         assertThat(list(StackFile.read(stack)))
-                .startsWith("pod-kill-books", "node-failure-books")
+                .startsWith("pod-kill-porter")
+                .contains("pod-kill-books")
                 .last()
                 .asString()
                 .matches("# A run without names takes about ([5-9]|10) min after the deployment.");

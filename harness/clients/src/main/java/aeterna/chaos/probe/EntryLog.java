@@ -1,5 +1,6 @@
 package aeterna.chaos.probe;
 
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Recorder;
 import java.util.ArrayDeque;
@@ -16,7 +17,10 @@ final class EntryLog implements Recorder {
 
     @Override
     public synchronized void record(Entry entry) {
-        waiting.addLast(entry);
+        // Without access to the nodes, the ports of a client's connections show nothing.
+        if (!(entry instanceof Diagnostic.PortsUsed)) {
+            waiting.addLast(entry);
+        }
     }
 
     /** The entries from that number on. The call acknowledges and discards all earlier ones. */

@@ -127,7 +127,7 @@ public sealed interface RunEvent extends Entry {
             return String.format(
                             Locale.ROOT,
                             "%.1f of the host's %d CPUs were idle before the fault; with the fault and a failover, the host needs"
-                                    + " about %d",
+                                    + " about %d CPUs",
                             idle,
                             cpus,
                             needed)

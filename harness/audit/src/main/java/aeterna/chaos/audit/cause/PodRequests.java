@@ -48,14 +48,20 @@ record PodRequests(PodLife pod, List<Op> all, List<Op> bad) {
                         .sorted(Comparator.<PodRequests>comparingInt(one -> -one.bad.size())
                                 .thenComparing(one -> one.pod.name()))
                         .limit(NAMED)
-                        .map(one -> one.pod.name() + (one.pod.isNew() ? " (new) " : " ") + one.bad.size() + " of "
-                                + one.all.size())
+                        .map(one -> one.pod.name() + origin(facts, one.pod) + one.bad.size() + " of " + one.all.size())
                         .collect(Collectors.joining(
                                 ", ",
                                 "Failed requests by pod: ",
                                 pods.size() > NAMED ? ", and no more at any other pod." : ".")))
                 .filter(any ->
                         2L * pods.stream().mapToInt(one -> one.bad.size()).sum() > failed);
+    }
+
+    private static String origin(Facts facts, PodLife pod) {
+        if (pod.created() >= facts.rollback) {
+            return " (from the rollback) ";
+        }
+        return pod.isNew() ? " (new) " : " ";
     }
 
     /** The same without the requests that the pod's shutdown may have cut off. */
