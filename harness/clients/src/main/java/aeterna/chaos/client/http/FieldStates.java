@@ -39,6 +39,10 @@ final class FieldStates {
     private final BitSet reached = new BitSet();
     private final Map<Integer, Integer> values = new HashMap<>();
     private final Map<Integer, BitSet> holders = new HashMap<>();
+
+    /** For each value, by how much it exceeds two thirds of the readings of records that are older than its newest one. */
+    private final Map<Integer, Integer> lead = new HashMap<>();
+
     private int newest;
 
     /**
@@ -59,6 +63,13 @@ final class FieldStates {
     /** @param inBaseline afterwards, another field may differ by right, as the name of the worker does */
     void read(int record, int value, boolean inBaseline) {
         newest = Math.max(newest, record);
+        if (isUnfinished()) {
+            holders.forEach((other, records) -> {
+                if (record + 1 < records.length()) {
+                    lead.merge(other, other == value ? 1 : -2, Integer::sum);
+                }
+            });
+        }
         Optional.ofNullable(values.put(record, value))
                 .ifPresent(old -> holders.get(old).clear(record));
         holders.computeIfAbsent(value, any -> new BitSet()).set(record);
@@ -85,14 +96,14 @@ final class FieldStates {
         return field.isState() && !earlier.isEmpty() && isUnderWay(words.apply(goal));
     }
 
-    /** Whether most of the warm-up's records have gone on to that value. */
+    /** Whether most of the warm-up's records, or most of the older ones that were read, have gone on to that value. */
     private boolean isTrueGoal(int value) {
         var records = holders.get(value);
         return words.apply(value)
                         .filter(word -> !FAILURE.matcher(word).find() && !isUnderWay(Optional.of(word)))
                         .isPresent()
                 && records.cardinality() >= BURST
-                && 3 * records.get(0, mature).cardinality() >= 2 * mature;
+                && (3 * records.get(0, mature).cardinality() >= 2 * mature || lead.getOrDefault(value, 0) >= 2 * BURST);
     }
 
     static boolean isUnderWay(Optional<String> state) {

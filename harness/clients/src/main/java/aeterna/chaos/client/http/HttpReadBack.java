@@ -107,6 +107,7 @@ public final class HttpReadBack {
     private void note(String key, FetchedRecord fetched, KeySighting neverWritten) throws IOException {
         failing.answered(key);
         unfinished.remove(key);
+        records.noticeUncertainState();
         var seen = matcher.sighting(fetched.text(), key);
         if (seen.mentions() > neverWritten.mentions() && !fetched.damaged()) {
             found.put(key, seen);

@@ -257,6 +257,11 @@ public final class HttpRecords {
         return fetch(source, key, false);
     }
 
+    /** Called for each record of the read-back, because earlier readings may still show where jobs end. */
+    void noticeUncertainState() {
+        changes.ambiguity().ifPresent(states -> usual.notice(LedgerEvent.Notice.FINAL_STATE_UNCERTAIN, states));
+    }
+
     /** A maintenance page says nothing about the record, so it is an error. */
     private FetchedRecord fetch(RecordSource source, String key, boolean compared) throws IOException {
         if (!readable(key)) {
@@ -281,7 +286,6 @@ public final class HttpRecords {
             }
             var change = change(asked, key, json).filter(any -> compared);
             change.ifPresent(found -> report(found, asked));
-            changes.ambiguity().ifPresent(states -> usual.notice(LedgerEvent.Notice.FINAL_STATE_UNCERTAIN, states));
             return change.isPresent() && writtenInSteps
                     ? lost
                     : new FetchedRecord(fetched.text(), fetched.answer(), change);

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import okhttp3.Headers;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordChangesTest {
     private final SimulatedTime time = new SimulatedTime();
@@ -144,5 +146,21 @@ class RecordChangesTest {
         }
         assertThat(changes.ambiguity()).isEmpty();
         assertThat(read("key5", "'state': 'STARTED', 'result': null")).contains("state");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "10, false"})
+    void aSampleOfOlderRecordsShowsWhereJobsEndUnlessFewGetThere(int oneIn, boolean known) {
+        IntStream.range(0, 60).forEach(number -> write("key" + number, "'state': 'queued'"));
+        time.pass(ofSeconds(8));
+        IntStream.range(0, 60).forEach(number -> read("key" + number, "'state': 'running'"));
+        changes.endBaseline();
+        IntStream.range(60, 200).forEach(number -> write("key" + number, "'state': 'running'"));
+
+        for (var number = 190; number > 100; number--) {
+            read("key" + number, number % oneIn == 0 ? "'state': 'done'" : "'state': 'running'");
+        }
+
+        assertThat(changes.ambiguity().isEmpty()).isEqualTo(known);
     }
 }
