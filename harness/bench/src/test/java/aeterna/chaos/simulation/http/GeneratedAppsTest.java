@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.mutation.SimulatedRuns;
@@ -67,6 +68,14 @@ class GeneratedAppsTest {
                         .filter(finding -> finding.verdict() != Verdict.HELD)
                         .map(Finding::reason))
                 .containsExactly(Reason.DATA_LOST);
+    }
+
+    @Test
+    void aMeasuredLoginThatEndsTheSessionFailsNoPoll() {
+        var traits =
+                Set.of(AppTrait.LOGIN, AppTrait.SINGLE_SESSION, AppTrait.PRIVATE_RECORDS, AppTrait.UNCHECKED_WRITES);
+        var history = run(new GeneratedApp(WebFramework.GO, traits, AppDefect.NONE, 0));
+        assertThat(history.all(Op.class)).isNotEmpty().allMatch(Op::ok);
     }
 
     @Test

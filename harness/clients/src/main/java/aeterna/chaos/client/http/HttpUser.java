@@ -151,13 +151,11 @@ public final class HttpUser {
                                 values -> conversation(key, values, saved).send(http, steps, within))
                         .orElse(conversation);
             }
+            // A measured login may have ended the session, which is no failure of the stack.
+            if (!repeated && mayBeAnonymous(steps, conversation) && login.superseded(session)) {
+                continue;
+            }
             if (steps.equals(plan.write())) {
-                // A measured login may have ended the session, which is no failure of the stack.
-                var stale = outcome == Op.Outcome.FAIL
-                        && STALE_FORM.contains(conversation.lastAnswer().status());
-                if (stale && !repeated && login.superseded(session)) {
-                    continue;
-                }
                 renewIfStale(session, conversation);
             }
             if (!conversation.loggedOut()) {
@@ -178,6 +176,15 @@ public final class HttpUser {
                 return conversation;
             }
         }
+    }
+
+    /** Whether the server refused a write's form or hid the polled page, as it may for a visitor without a session. */
+    private boolean mayBeAnonymous(List<HttpStep> steps, HttpConversation conversation) {
+        var status = conversation.lastAnswer().status();
+        return conversation.reply().outcome() == Op.Outcome.FAIL
+                && (steps.equals(plan.write())
+                        ? STALE_FORM.contains(status)
+                        : steps.contains(plan.poll()) && HttpOnce.notFound(status));
     }
 
     /**
