@@ -18,7 +18,7 @@ final class FieldStates {
     private static final Pattern FAILURE = Pattern.compile("(?i)fail|error|dead|lost|abort|crash|kill|timed?[ _-]?out");
 
     private static final Pattern UNDER_WAY =
-            Pattern.compile("(?i)running|pending|queued|processing|started|waiting|in.?progress");
+            Pattern.compile("(?i)running|pending|queued|processing|started|received|scheduled|waiting|in.?progress");
 
     /** With this many expected cases, the warm-up has none in 1 % of the runs. */
     private static final double MISSED_BY_CHANCE = 4.6;
@@ -134,15 +134,14 @@ final class FieldStates {
                 .filter(any -> isUnfinished());
     }
 
-    /** Why a record that wrongly stays at that value would not be found; empty if it would, or if the value is the only final one. */
-    Optional<String> ambiguity(int value) {
-        return field.isState()
-                        && !isUnfinished()
-                        && value != goal
-                        && shortfall(value).isEmpty()
-                ? Optional.of("accepts both " + quoted(goal) + " and " + quoted(value) + " as the final '"
-                        + field.path() + "'")
-                : Optional.empty();
+    /** Why a record that wrongly stays at another value than the goal would not be found; empty if it would. */
+    Optional<String> ambiguity() {
+        return holders.keySet().stream()
+                .filter(value -> field.isState() && !holders.get(value).isEmpty())
+                .filter(value -> value != goal && shortfall(value).isEmpty())
+                .findFirst()
+                .map(value -> "accepts both " + quoted(goal) + " and " + quoted(value) + " as the final '"
+                        + field.path() + "'");
     }
 
     private boolean isOutcome(int value) {

@@ -49,7 +49,6 @@ final class RecordChanges {
     private final Map<RecordField, FieldStates> states = new TreeMap<>(
             Comparator.comparing((RecordField field) -> !field.isState()).thenComparing(RecordField::index));
 
-    private Optional<String> ambiguity = Optional.empty();
     private boolean judging;
 
     private record AgedReading(int record, long age, FieldSums sums) {}
@@ -117,17 +116,15 @@ final class RecordChanges {
         states.forEach((field, known) -> {
             known.read(own.number, now.of(field), false);
             known.shortfall(now.of(field)).ifPresent(text -> found.put(field, text));
-            ambiguity = known.ambiguity(now.of(field)).or(() -> ambiguity);
         });
         return found;
     }
 
-    /** The latest reason why a field's final state is not certain. */
+    /** Why a field's final state is not certain. */
     synchronized Optional<String> ambiguity() {
         return states.values().stream()
-                .flatMap(known -> known.unknownGoal().stream())
-                .findFirst()
-                .or(() -> ambiguity);
+                .flatMap(known -> known.unknownGoal().or(known::ambiguity).stream())
+                .findFirst();
     }
 
     private void learn(TrackedRecord own, FieldSums now) {
@@ -262,14 +259,10 @@ final class RecordChanges {
                 && baseline.stream().noneMatch(reading -> reading.sums().has(field));
     }
 
-    /** A job that finishes also fills in its result and its times, which the warm-up may have been too short to see. */
+    /** A job also fills in its result and its times, which the warm-up may have been too short to see. Its state is judged apart. */
     private boolean movedOn(FieldSums first, FieldSums now) {
         return fields.all().stream()
-                .anyMatch(field -> field.isState()
-                        && !field.written()
-                        && moving.containsKey(field)
-                        && first.of(field) != now.of(field)
-                        && FieldStates.isUnderWay(fields.word(field, first.of(field))));
+                .anyMatch(field -> field.isState() && !field.written() && first.of(field) != now.of(field));
     }
 
     /** Whether the first reading came from a replica that lagged, as it rarely does. */

@@ -133,6 +133,26 @@ class RecordChangesTest {
     }
 
     @Test
+    void aJobMayFillInItsResultFromAStateOfAnyName() {
+        baseline("'state': 'SUCCESS', 'error': null");
+        write("later", "'state': 'HANDED_OVER', 'result': null, 'error': null");
+        assertThat(read("later", "'state': 'SUCCESS', 'result': 'sent', 'error': null"))
+                .isEmpty();
+        assertThat(changes.ambiguity()).isEmpty();
+        assertThat(read("key0", "'state': 'SUCCESS', 'error': 'disk full'")).contains("error");
+    }
+
+    @Test
+    void aStateThatRecordsLeaveIsNotNamedAsAFinalOne() {
+        write("early", "'state': 'HANDED_OVER'");
+        baseline("'state': 'SUCCESS'");
+        write("later", "'state': 'HANDED_OVER'");
+        read("early", "'state': 'SUCCESS'");
+        assertThat(changes.ambiguity()).isEmpty();
+        assertThat(read("later", "'state': 'HANDED_OVER'")).contains("state");
+    }
+
+    @Test
     void jobsThatOutlastTheWarmUpAreJudgedByWhereMostOfThemEnd() {
         IntStream.range(0, 6).forEach(number -> write("key" + number, "'state': 'PENDING', 'result': null"));
         time.pass(ofSeconds(8));
