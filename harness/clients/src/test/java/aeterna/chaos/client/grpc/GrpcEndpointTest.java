@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import mockwebserver3.Dispatcher;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
+import mockwebserver3.RecordedRequest;
 import mockwebserver3.SocketEffect;
 import okhttp3.Headers;
 import okhttp3.Protocol;
@@ -107,8 +109,13 @@ class GrpcEndpointTest {
 
     @Test
     void overlappingRequestsOfTheNewStreamDoNotShareAConnection() throws Exception {
-        server.enqueue(SILENCE);
-        server.enqueue(answer(SERVING, "0"));
+        // The server records a request before it takes a response, so a queue could give the silence to the second one.
+        server.setDispatcher(new Dispatcher() {
+            @Override
+            public MockResponse dispatch(RecordedRequest request) {
+                return request.getConnectionIndex() == 0 ? SILENCE : answer(SERVING, "0");
+            }
+        });
         try (var session = endpoint.open(Op.Connection.NEW)) {
             var pending = CompletableFuture.supplyAsync(() -> session.read(LONG));
             var first = server.takeRequest();
