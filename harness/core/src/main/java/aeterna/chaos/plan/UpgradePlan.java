@@ -6,6 +6,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stackfile.StackFile;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Optional;
 /** How a release is deployed over its reference. */
 public interface UpgradePlan {
     /** The name that selects the upgrade of a custom stack. */
-    String NAME = "upgrade-from-reference";
+    String NAME = StackFile.UPGRADE;
 
     /** The experiment's name in histories. */
     String experiment();

@@ -31,7 +31,18 @@ public record PlannedEvents(List<Yaml> faults, StackFile.PromisedTimes times, Se
         if (faults.isEmpty()) {
             throw listed.problem("'faults' is empty", "Name a default fault, or remove 'plannedEvents'.");
         }
-        var promises = inherited.overriddenBy(Section.of(section.get("promises"), PROMISES), Section.empty(value));
+        return promising(faults, section, inherited, hasLeaders);
+    }
+
+    /** Reads the key {@code upgrade}, which has only promises. */
+    static PlannedEvents readUpgrade(Yaml value, PromisesSection inherited, boolean hasLeaders) {
+        return promising(List.of(), Section.of(value, Set.of("promises")), inherited, hasLeaders);
+    }
+
+    private static PlannedEvents promising(
+            List<Yaml> faults, Section section, PromisesSection inherited, boolean hasLeaders) {
+        var promises =
+                inherited.overriddenBy(Section.of(section.get("promises"), PROMISES), Section.empty(section.mapping()));
         return new PlannedEvents(faults, promises.times(), promises.objectives(hasLeaders));
     }
 

@@ -11,6 +11,9 @@ import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.fault.catalog.FaultCatalog;
+import aeterna.chaos.fault.spec.FaultForm;
+import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
@@ -21,7 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -39,6 +44,8 @@ import java.util.Optional;
  * @param nodeTimers {@code stock} or {@code tuned}; empty for the testbed's default
  * @param experiments the experiments that replace the default faults, in file order; none if the file has no such section
  * @param plannedEvents the default faults that have promises of their own
+ * @param upgrade the promises that the file gives the upgrade itself
+ * @param build how the images are built from the repository
  * @param userWork the container clients, background loads and checks
  * @param productionHas the classes, node labels and capacity that a gate may assume
  * @param location the file's name, for messages
@@ -56,15 +63,22 @@ public record StackFile(
         Optional<String> nodeTimers,
         List<ExperimentSpec> experiments,
         Optional<PlannedEvents> plannedEvents,
+        Optional<PlannedEvents> upgrade,
+        BuildSection build,
         UserWork userWork,
         List<String> productionHas,
         String location) {
     /** Each client needs one of the testbed's reserved node ports. */
     public static final int MAX_CLIENTS = CustomPorts.COUNT;
 
+    /** The name of the experiment that deploys a release over its reference. */
+    public static final String UPGRADE = "upgrade-from-reference";
+
     public static final int MAX_BYTES = 256 * 1024;
 
     public static final String REFERENCE = "See docs/reference/stack-yaml.md.";
+
+    private static final String ROLL_OUT = "roll-out";
 
     public StackFile {
         clients = List.copyOf(clients);
@@ -100,6 +114,8 @@ public record StackFile(
                 nodeTimers,
                 experiments,
                 plannedEvents,
+                upgrade,
+                build,
                 userWork,
                 productionHas,
                 location);
@@ -115,11 +131,55 @@ public record StackFile(
 
     /** The promises that the default faults of that name may have. */
     List<Promise> promisesOfDefault(String fault) {
+        if (fault.equals(UPGRADE)) {
+            return promisesOf(upgradeReplacing(List.of()));
+        }
         return plannedEvents
                 .filter(planned -> planned.faults().stream()
                         .anyMatch(listed -> FaultCatalog.kind(listed.text()).equals(FaultCatalog.kind(fault))))
                 .map(planned -> allPromises(planned.times(), planned.objectives()))
                 .orElseGet(this::allPromises);
+    }
+
+    /**
+     * The promises of an upgrade. Unless the file gives it its own, they are those of a rollout.
+     *
+     * @param workloads those that serve requests and get new pods. The one whose rollout may take longest decides
+     */
+    public ExperimentSpec upgradeReplacing(Collection<String> workloads) {
+        var own = upgrade.or(() -> plannedEvents.filter(planned -> planned.includes(List.of(UPGRADE))));
+        if (own.isPresent() || workloads.isEmpty()) {
+            return rollout(UPGRADE, own.or(() -> plannedEvents));
+        }
+        return workloads.stream()
+                .map(this::rolloutOf)
+                .max(Comparator.comparing(spec -> spec.times().recoveryTime()))
+                .orElseThrow();
+    }
+
+    private ExperimentSpec rolloutOf(String workload) {
+        return experiments.stream()
+                .filter(one -> one.fault().is(ROLL_OUT)
+                        && one.fault().targets().get(0).name().equals(workload))
+                .findFirst()
+                .orElseGet(() -> rollout(
+                        workload,
+                        plannedEvents.filter(
+                                planned -> planned.includes(List.of(ROLL_OUT, ROLL_OUT + "[" + workload + "]")))));
+    }
+
+    private ExperimentSpec rollout(String workload, Optional<PlannedEvents> planned) {
+        return ExperimentSpec.inheriting(
+                UPGRADE,
+                new FaultSpec(
+                        ROLL_OUT,
+                        FaultForm.WORKLOAD,
+                        List.of(TargetSpec.pod(TargetSpec.TargetRole.WORKLOAD, workload)),
+                        Map.of(),
+                        List.of(),
+                        List.of()),
+                planned.map(PlannedEvents::times).orElse(promises),
+                planned.map(PlannedEvents::objectives).orElse(objectives));
     }
 
     /** All promises of the file. They apply to every fault, unless an experiment has its own. */

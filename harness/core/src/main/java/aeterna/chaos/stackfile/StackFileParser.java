@@ -23,6 +23,7 @@ public final class StackFileParser {
             "stack",
             "namespace",
             "deploy",
+            "build",
             "omit",
             "secrets",
             "readyPods",
@@ -36,6 +37,7 @@ public final class StackFileParser {
             "checks",
             "experiments",
             "plannedEvents",
+            "upgrade",
             "expected",
             "clientTimeout");
 
@@ -60,6 +62,7 @@ public final class StackFileParser {
         var namespace = file.has("namespace") ? errors.reading(() -> name(file.get("namespace"), MAX_NAMESPACE)) : name;
         var source = errors.reading(
                 () -> file.find("deploy").filter(deploy -> !deploy.isEmpty()).map(new DeploySection(directory)::read));
+        var build = errors.reading(() -> BuildSection.read(file, directory));
         var changes = errors.reading(() -> TestChanges.read(file));
         var timers = errors.reading(() -> file.find("nodeTimers").map(StackFileParser::nodeTimers));
         var declared = errors.reading(this::declaredClients);
@@ -88,6 +91,8 @@ public final class StackFileParser {
         var inherited = section.filter(read -> promises.isPresent() && objectives.isPresent());
         var planned = inherited.flatMap(all -> file.find("plannedEvents")
                 .flatMap(value -> errors.reading(() -> PlannedEvents.read(value, all, file.has("leaders")))));
+        var upgrade = inherited.flatMap(all -> file.find("upgrade")
+                .flatMap(value -> errors.reading(() -> PlannedEvents.readUpgrade(value, all, file.has("leaders")))));
         var experimentsSection = new ExperimentsSection(
                 file.find("leaders")
                         .filter(Yaml::isMapping)
@@ -133,6 +138,8 @@ public final class StackFileParser {
                 timers.orElseThrow(),
                 experiments,
                 planned,
+                upgrade,
+                build.orElseThrow(),
                 userWork,
                 assumed.orElseThrow(),
                 root.file());

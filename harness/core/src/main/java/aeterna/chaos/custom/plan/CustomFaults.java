@@ -122,6 +122,7 @@ public final class CustomFaults implements StackFaults {
             }
         }
         names.add(UpgradePlan.NAME);
+        defaults.add(UpgradePlan.NAME);
         file.requireExpectedAmong(names);
         file.requirePlannedAmong(defaults);
     }
