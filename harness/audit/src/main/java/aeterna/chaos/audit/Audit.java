@@ -1,5 +1,7 @@
 package aeterna.chaos.audit;
 
+import aeterna.chaos.format.SecretMask;
+import aeterna.chaos.manifest.ManifestValues;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,9 +15,11 @@ public record Audit(List<Rule> rules) {
         rules = List.copyOf(rules);
     }
 
-    /** All findings, most severe first. */
+    /** All findings, most severe first. None quotes a credential of the manifests. */
     public List<PlacedIssue> of(Manifests manifests) {
-        return rules.stream().flatMap(rule -> found(rule, manifests)).sorted().toList();
+        var found = rules.stream().flatMap(rule -> found(rule, manifests)).toList();
+        var mask = ManifestValues.addTo(new SecretMask(), found.isEmpty() ? List.of() : manifests.objects());
+        return found.stream().map(one -> one.masked(mask)).sorted().toList();
     }
 
     private static Stream<PlacedIssue> found(Rule rule, Manifests manifests) {

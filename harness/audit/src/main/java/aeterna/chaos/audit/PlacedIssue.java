@@ -1,5 +1,6 @@
 package aeterna.chaos.audit;
 
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Issue;
 import aeterna.chaos.yaml.Edit;
 import aeterna.chaos.yaml.Yaml;
@@ -36,6 +37,19 @@ public record PlacedIssue(
     public List<Edit> edits() {
         return patched.map(object -> object.edits(Yaml.parse("the patch of " + about.id(), patch.orElseThrow())))
                 .orElse(List.of());
+    }
+
+    /** A masked patch would overwrite a credential with the mask, so it is left out. */
+    PlacedIssue masked(SecretMask mask) {
+        var clean = patch.filter(text -> mask.of(text).equals(text));
+        return new PlacedIssue(
+                about,
+                new Issue(issue.kind(), issue.object(), mask.of(issue.what())),
+                place,
+                clean,
+                clean.isPresent() ? patched : Optional.empty(),
+                subject,
+                independent);
     }
 
     /** Most severe first, then in file order. */

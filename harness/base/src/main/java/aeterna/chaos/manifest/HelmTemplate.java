@@ -92,16 +92,20 @@ public record HelmTemplate(
                 .toList();
     }
 
-    /** Masks the values of those {@code KEY=VALUE} arguments whose keys suggest a credential. */
+    /** Masks the values of those {@code KEY=VALUE} arguments that can be credentials. */
     public static SecretMask secretsIn(List<String> arguments) {
         var mask = new SecretMask();
         arguments.stream()
                 .flatMap(argument -> Stream.of(argument.split(",(?=[\\w.\\[\\]-]+=)", -1)))
                 .map(pair -> pair.split("=", 2))
-                .filter(pair -> pair.length == 2
-                        && CredentialForms.isSensitive(pair[0].substring(pair[0].lastIndexOf('.') + 1)))
-                // Helm splits a value at its commas, and quotes the parts in errors.
-                .forEach(pair -> Stream.of(pair[1].split(",", -1)).forEach(part -> mask.add(pair[0], part)));
+                .filter(pair -> pair.length == 2 && !pair[0].startsWith("-"))
+                .forEach(pair -> {
+                    mask.addSetting(pair[0], pair[1]);
+                    if (CredentialForms.isSensitive(pair[0].substring(pair[0].lastIndexOf('.') + 1))) {
+                        // Helm splits a value at its commas, and quotes the parts in errors.
+                        Stream.of(pair[1].split(",", -1)).forEach(part -> mask.add(pair[0], part));
+                    }
+                });
         return mask;
     }
 

@@ -3,13 +3,14 @@ package aeterna.chaos.observe;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.format.SecretMask;
+import aeterna.chaos.manifest.ManifestValues;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.yaml.Yaml;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 
-/** Keeps a mask up to date with the cluster's Secrets, including those that charts and operators generate. */
+/** Keeps a mask up to date with the credentials in the manifests and in the cluster, including those that charts and operators generate. */
 public final class StackSecrets implements AutoCloseable {
     private final SecretMask mask = new SecretMask();
     private Subscription watch = () -> {};
@@ -19,7 +20,7 @@ public final class StackSecrets implements AutoCloseable {
     }
 
     /**
-     * Starts to read a cluster's Secrets, instead of those of an earlier one.
+     * Starts to read a cluster's configuration, instead of those of an earlier one.
      *
      * @param permitted the Secrets of the namespace that the harness may read in an existing cluster
      */
@@ -29,15 +30,13 @@ public final class StackSecrets implements AutoCloseable {
         mask.allow(namespace);
         mask.allow(Mark.NAMESPACE);
         permitted.forEach(name ->
-                testbed.cluster().manifest("v1", "Secret", namespace, name).ifPresent(this::add));
-        watch = testbed.cluster().watchSecrets(this::add);
+                testbed.cluster().manifest("v1", "Secret", namespace, name).ifPresent(secret -> add(List.of(secret))));
+        watch = testbed.cluster().watchConfiguration(object -> add(List.of(object)));
     }
 
-    private void add(Yaml secret) {
-        secret.textAt("metadata", "name").ifPresent(mask::allow);
-        secret.textsAt("data")
-                .forEach((key, value) ->
-                        mask.add(key, new String(Base64.getMimeDecoder().decode(value), StandardCharsets.UTF_8)));
+    /** Adds the credentials of manifests. An error can quote them even if they never reach the cluster. */
+    public void add(Collection<Yaml> objects) {
+        ManifestValues.addTo(mask, objects);
     }
 
     @Override

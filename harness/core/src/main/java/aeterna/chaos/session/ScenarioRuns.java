@@ -292,6 +292,7 @@ public final class ScenarioRuns {
         var namespaces = Stream.concat(Stream.of(stack.namespace()), setup.plan().otherNamespaces().stream())
                 .toList();
         var usage = request.trials().against().map(any -> new UsageWatch(setup.testbed(), namespaces, time));
+        setup.maskChangeOf(setting.scenario());
         var explained = upgrade.map(UpgradeTrial::explained).orElseGet(setup::selected);
         var inspection = Optional.of(new PodInspection(setup.testbed(), namespaces, time))
                 .filter(any -> setup.testbed().disposable());

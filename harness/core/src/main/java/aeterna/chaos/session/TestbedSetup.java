@@ -252,6 +252,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             return redeploy(stackOn(other, wanted.profile()));
         }
         var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
+        secrets.add(selected().contents().objects());
         var use = plan.imageUse(images());
         ensureOn(other, plan.addOns(wanted.profile()), () -> onNodes.beforeDeployment(use, harness::imagesInDocker));
         var stack = redeploy(stackOn(other, wanted.profile()));
@@ -262,6 +263,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** Loads the images and add-ons of a version that will be deployed over another one. No stack may be deployed yet. */
     void provide(ResolvedVersion version, Collection<Image> further) {
+        secrets.add(version.contents().objects());
         var use = version.plan().imageUse(version.images());
         var all = Stream.concat(use.inPods().stream(), further.stream()).toList();
         var onNodes = new TestbedImages(testbed, version.plan().namespace(), clock, progress);
@@ -377,9 +379,14 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         return images;
     }
 
-    /** Masks the values of every Secret that was seen since the first deployment began. */
+    /** Masks every credential that was seen since the first deployment began. */
     public SecretMask mask() {
         return secrets.mask();
+    }
+
+    /** Adds the credentials of the objects that an experiment applies. */
+    void maskChangeOf(String experiment) {
+        secrets.add(plan.appliedBy(experiment));
     }
 
     /** Where the time outside experiments went. */

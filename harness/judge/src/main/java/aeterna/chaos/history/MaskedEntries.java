@@ -2,6 +2,7 @@ package aeterna.chaos.history;
 
 import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Transaction;
@@ -34,7 +35,23 @@ record MaskedEntries(SecretMask mask) {
         } else if (value instanceof Optional<?> optional) {
             return optional.map(item -> masked(item, isMessage));
         }
+        if (value instanceof Explanation.Fix fix) {
+            return withoutCredentials(fix);
+        }
         return value instanceof Record fields ? copy(fields) : value;
+    }
+
+    /** A masked patch would overwrite a credential with the mask, so it is left out. */
+    private Explanation.Fix withoutCredentials(Explanation.Fix fix) {
+        var clean = fix.patches().stream().allMatch(patch -> isClean(patch.jsonPatch()));
+        return new Explanation.Fix(
+                mask.of(fix.text()),
+                clean ? fix.patches() : List.of(),
+                clean && fix.edits().stream().allMatch(edit -> isClean(edit.yaml())) ? fix.edits() : List.of());
+    }
+
+    private boolean isClean(String text) {
+        return mask.of(text).equals(text);
     }
 
     private Object copy(Record original) {

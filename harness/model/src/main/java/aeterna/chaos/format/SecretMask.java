@@ -2,6 +2,7 @@ package aeterna.chaos.format;
 
 import aeterna.chaos.model.CredentialForms;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URLEncoder;
@@ -10,6 +11,7 @@ import java.util.Base64;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -22,8 +24,8 @@ public final class SecretMask {
     /** Shorter values occur by chance. */
     private static final int SHORTEST = 4;
 
-    /** The same for the start of a value in a truncated message. */
-    private static final int SHORTEST_PART = 6;
+    /** The same for a part of a value. A program may cut a value, or take a password out of a connection string. */
+    private static final int SHORTEST_PART = 7;
 
     /** Under a key that suggests no credential, a shorter word or number is taken for a setting. */
     private static final int LONG = 16;
@@ -39,25 +41,47 @@ public final class SecretMask {
     /** Python and PHP escape these in JSON. */
     private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
 
-    private final Set<String> values = ConcurrentHashMap.newKeySet();
+    /** By their first characters, so that the time to mask a text does not grow with their number. */
+    private final Map<String, Set<String>> values = new ConcurrentHashMap<>();
+
+    /** The hash codes of all shortest parts of the values. */
+    private final Set<Integer> parts = ConcurrentHashMap.newKeySet();
+
     private final Set<String> names = ConcurrentHashMap.newKeySet();
 
     /** Adds an entry of a Secret. */
     public void add(String key, String text) {
         var value = text.strip();
-        CredentialForms.in(value).forEach(this::hide);
-        if (PUBLIC_KEY.matcher(key).matches() && !CredentialForms.isSensitive(key)) {
+        if (PUBLIC_KEY.matcher(key).matches()
+                && !CredentialForms.isSensitive(key)
+                && CredentialShapes.isReadable(value)) {
+            addText(value);
             allow(value);
-        } else if (value.contains("\n")) {
-            // The lines of a private key, but not the settings of a configuration file.
-            value.replaceAll("(?s)-BEGIN CERTIFICATE-.*?-END ", "")
-                    .lines()
-                    .map(String::strip)
-                    .filter(line -> line.length() >= LONG && line.matches("[A-Za-z0-9+/]+=*"))
-                    .forEach(values::add);
-        } else if (CredentialForms.isSensitive(key) || value.length() >= LONG || !isOrdinary(value)) {
+            return;
+        }
+        addSetting(key, value);
+        if (!value.contains("\n")
+                && (CredentialForms.isSensitive(key) || value.length() >= LONG || !isOrdinary(value))) {
             hide(value);
         }
+    }
+
+    /**
+     * Adds a variable, an argument or a file. Whatever can be a credential is masked under any key. A key such as {@code password} only
+     * adds the short words, which cannot be told from settings.
+     */
+    public void addSetting(String key, String value) {
+        CredentialForms.in(value).forEach(this::hide);
+        CredentialShapes.inValue(value, names::contains).forEach(this::hide);
+        CredentialForms.in(key + "=" + value.strip()).stream()
+                .filter(found -> !CredentialShapes.isQuantity(found) || found.matches("\\d+"))
+                .forEach(this::hide);
+    }
+
+    /** Adds a text whose plain words are no credentials, such as an annotation. */
+    public void addText(String text) {
+        CredentialForms.in(text).forEach(this::hide);
+        CredentialShapes.inText(text).forEach(this::hide);
     }
 
     /** Keeps a name and its words readable. A report shows them anyway, so masking an equal password would reveal it. */
@@ -67,8 +91,14 @@ public final class SecretMask {
     }
 
     private void hide(String value) {
-        if (value.length() >= SHORTEST && !value.matches("(?i)true|false|null|none")) {
-            spellings(value).forEach(values::add);
+        if (value.length() >= SHORTEST && !value.matches("(?i)true|false|null|none|password|\\$[({][\\w.]+[)}]")) {
+            for (var from = 0; from + SHORTEST_PART <= value.length(); from++) {
+                parts.add(part(value, from));
+            }
+            spellings(value)
+                    .forEach(spelling -> values.computeIfAbsent(
+                                    spelling.substring(0, SHORTEST), any -> ConcurrentHashMap.newKeySet())
+                            .add(spelling));
         }
     }
 
@@ -110,11 +140,14 @@ public final class SecretMask {
         var plain = TextLayout.withoutColours(text);
         // Marked first and replaced afterwards, because values may overlap.
         var hidden = new BitSet();
-        for (var value : values) {
-            if (!names.contains(value)) {
-                mark(value, plain, hidden);
+        for (var from = 0; from + SHORTEST <= plain.length() && !values.isEmpty(); from++) {
+            for (var value : values.getOrDefault(plain.substring(from, from + SHORTEST), Set.of())) {
+                if (!names.contains(value)) {
+                    markStart(value, plain, from, hidden);
+                }
             }
         }
+        markParts(plain, hidden);
         var out = new StringBuilder();
         var copied = 0;
         for (var from = hidden.nextSetBit(0); from >= 0; from = hidden.nextSetBit(copied)) {
@@ -139,21 +172,60 @@ public final class SecretMask {
         return !of(trace.toString()).equals(trace.toString());
     }
 
-    private static void mark(String value, String text, BitSet hidden) {
-        var start = value.substring(0, Math.min(value.length(), SHORTEST_PART));
-        for (var from = text.indexOf(start); from >= 0; from = text.indexOf(start, from + 1)) {
-            var to = from;
-            while (to < text.length() && to - from < value.length() && text.charAt(to) == value.charAt(to - from)) {
-                to++;
+    /** Marks the value at that position, or as much of it as a shortened text has. */
+    private static void markStart(String value, String text, int from, BitSet hidden) {
+        var to = from;
+        while (to < text.length() && to - from < value.length() && text.charAt(to) == value.charAt(to - from)) {
+            to++;
+        }
+        var found = text.substring(from, to);
+        var secret = found.equals(value)
+                ? found.length() >= LONG || !isOrdinary(found) || !(isInWord(text, from - 1) || isInWord(text, to))
+                : text.startsWith(Words.ELLIPSIS, to)
+                        || text.startsWith("...", to)
+                        || (found.length() >= SHORTEST_PART
+                                && !found.contains(":")
+                                && !isInWord(text, to)
+                                && !CredentialShapes.isReadable(found));
+        if (secret) {
+            hidden.set(from, to);
+        }
+    }
+
+    /** Marks each stretch that consists of parts of values, unless it is words. Beside an ellipsis, nobody can tell that. */
+    private void markParts(String text, BitSet hidden) {
+        var found = new BitSet();
+        for (var from = 0; from + SHORTEST_PART <= text.length() && !parts.isEmpty(); from++) {
+            if (parts.contains(part(text, from))) {
+                found.set(from, from + SHORTEST_PART);
             }
-            var found = text.substring(from, to);
-            var secret = found.equals(value)
-                    ? found.length() >= LONG || !isOrdinary(found) || !(isInWord(text, from - 1) || isInWord(text, to))
-                    : !isOrdinary(found) && !found.contains(":") && !isInWord(text, to);
-            if (secret) {
+        }
+        for (var from = found.nextSetBit(0); from >= 0; from = found.nextSetBit(found.nextClearBit(from))) {
+            var to = found.nextClearBit(from);
+            if (text.startsWith(Words.ELLIPSIS, from - 1)
+                    || text.startsWith(Words.ELLIPSIS, to)
+                    || !isWords(text, from, to)) {
                 hidden.set(from, to);
             }
         }
+    }
+
+    /** The stretch may begin and end inside a word. */
+    private boolean isWords(String text, int from, int to) {
+        var start = from;
+        var end = to;
+        while (start > 0 && from - start < LONG && Character.isLetterOrDigit(text.charAt(start - 1))) {
+            start--;
+        }
+        while (end < text.length() && end - to < LONG && Character.isLetterOrDigit(text.charAt(end))) {
+            end++;
+        }
+        var whole = text.substring(start, end);
+        return names.contains(whole) || CredentialShapes.isReadable(whole);
+    }
+
+    private static int part(String text, int from) {
+        return text.substring(from, from + SHORTEST_PART).hashCode();
     }
 
     private static boolean isOrdinary(String text) {

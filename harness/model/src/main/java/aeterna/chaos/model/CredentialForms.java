@@ -19,7 +19,10 @@ public final class CredentialForms {
     private static final String VALUE = "(?:\\\\\"((?:\\\\{3}\"|(?!\\\\\").)++)|\"((?:\\\\.|[^\"\\n])++)|'([^'\\n]++)"
             + "|(?![{=]|\\[(?!redacted][^\\s,;.)]))((?:(?![,;]\\s|[,;&][\\w.-]+=|\\\\\"|,\")[^\\s\"'`])++))";
 
-    private static final Pattern URL = Pattern.compile("://[^/\\s:\"]*+:([^/\\s\"]+)@");
+    /** A password may have a slash or an at sign. Digits before a path are a port. */
+    private static final Pattern URL =
+            Pattern.compile("://[^/\\s:\"]*+:(?!\\d{1,5}[/?,])([^\\s\"]{1,512}?)@(?![^/\\s\"]*@)");
+
     private static final Pattern ASSIGNMENT = Pattern.compile("(?i)" + NAME + "(?:=| ++= ++)" + VALUE);
 
     /** Before an unquoted colon, "secret", "pass" and "credentials" usually introduce a name or an error. */

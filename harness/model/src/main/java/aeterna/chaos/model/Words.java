@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
 public final class Words {
     public static final String ELLIPSIS = "…";
 
+    private static final int LONGEST_CREDENTIAL = 1024;
+
     private static final Pattern NOT_CONNECTED = Pattern.compile(
             "(not sent: )?(\\w+Exception: |08001 )?(Connect timed out|Failed to connect to |Connection to \\S+ refused)");
 
@@ -39,11 +41,20 @@ public final class Words {
                 + (words.isEmpty() || words.matches("(?s).*[.!?]") ? "" : ".");
     }
 
-    /** The first {@code max} characters, followed by an ellipsis if the text has more. */
+    /**
+     * The first {@code max} characters, followed by an ellipsis if the text has more. It masks first, because a cut URL no longer shows
+     * where its password ends.
+     */
     public static String shortened(String text, int max) {
-        return text.codePointCount(0, text.length()) <= max
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, max)) + ELLIPSIS;
+        if (text.codePointCount(0, text.length()) <= max) {
+            return text;
+        }
+        var read = (int) Math.min(text.length(), 2L * max + LONGEST_CREDENTIAL);
+        var masked = CredentialForms.mask(text.substring(0, read));
+        if (masked.codePointCount(0, masked.length()) > max) {
+            return masked.substring(0, masked.offsetByCodePoints(0, max)) + ELLIPSIS;
+        }
+        return read == text.length() ? masked : masked + ELLIPSIS;
     }
 
     /** The first line of an exception's message, or its type if it has none. */

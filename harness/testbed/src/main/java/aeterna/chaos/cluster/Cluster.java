@@ -169,8 +169,8 @@ public interface Cluster extends AutoCloseable {
         return List.of();
     }
 
-    /** Passes on the Secrets of all namespaces, and then each new version; none in an existing cluster. */
-    default Subscription watchSecrets(Consumer<Yaml> listener) {
+    /** Passes on the Secrets, ConfigMaps and pods that can hold a credential, and then each new version; none in an existing cluster. */
+    default Subscription watchConfiguration(Consumer<Yaml> listener) {
         return () -> {};
     }
 

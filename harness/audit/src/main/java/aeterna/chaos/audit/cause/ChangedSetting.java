@@ -1,13 +1,13 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.CredentialForms;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -19,9 +19,13 @@ import tools.jackson.databind.json.JsonMapper;
  * @param place the later value, or its parent if it was removed
  */
 record ChangedSetting(
-        Yaml object, List<String> path, String pointer, Optional<Yaml> before, Optional<Yaml> after, Yaml place) {
-    private static final Pattern SECRET =
-            Pattern.compile("(?i)pass|pwd|secret|token|key|credential|private|salt|auth|://[^/]*@");
+        Yaml object,
+        List<String> path,
+        String pointer,
+        Optional<Yaml> before,
+        Optional<Yaml> after,
+        Yaml place,
+        ShownValues values) {
     private static final int WIDTH = 70;
 
     /** Such as {@code Deployment web}. */
@@ -47,43 +51,40 @@ record ChangedSetting(
         return !path.isEmpty() && path.get(path.size() - 1).equals("image");
     }
 
-    /** Passwords also stand in variables and ConfigMaps, where no mask knows them. */
-    boolean mayBeSecret() {
-        var lastKeys = String.join(" ", path.subList(Math.max(0, path.size() - 2), path.size()));
-        return KubeObjects.kind(object).equals("Secret")
-                || (!isImage()
-                        && SECRET.matcher(lastKeys + " " + shown(before, after) + " " + shown(after, before))
-                                .find());
+    /** Whether a result may have the whole earlier value, in a fix or a patch. */
+    boolean mayShowEarlier() {
+        return before.stream().noneMatch(value -> values.of(object, path, value).contains(CredentialForms.MASK));
     }
 
     String text() {
         var subject = title() + (path.isEmpty() ? "" : ", " + field());
-        var hidden = path.isEmpty() || mayBeSecret();
         if (before.isEmpty() || after.isEmpty()) {
+            var value = path.isEmpty()
+                    ? CredentialForms.MASK
+                    : shown(before.or(() -> after).orElseThrow(), "");
             return subject
                     + (before.isEmpty() ? ": added" : ": removed")
-                    + (hidden ? "" : " " + shortened(shown(before.or(() -> after), Optional.empty())));
+                    + (value.equals(CredentialForms.MASK) ? "" : " " + shortened(value));
         }
-        var was = shown(before, after);
-        var now = shown(after, before);
-        if (was.equals(now) && isImage()) {
-            return subject + ": another build of " + now;
+        var was = shown(before.get(), after.get().textAt().orElse(""));
+        var now = shown(after.get(), before.get().textAt().orElse(""));
+        if (was.equals(now)) {
+            return subject + (isImage() ? ": another build of " + now : ": changed");
         }
-        return subject + ": " + (hidden ? "changed" : shortened(was) + " → " + shortened(now));
+        return subject + ": " + shortened(was) + " → " + shortened(now);
     }
 
     /** Of a file in a ConfigMap, the first line that the other version lacks. */
-    private static String shown(Optional<Yaml> value, Optional<Yaml> other) {
-        var text = value.flatMap(Yaml::textAt).filter(one -> one.strip().contains("\n"));
-        var others = other.flatMap(Yaml::textAt).orElse("").lines().toList();
-        return text.map(file -> file.lines()
+    private String shown(Yaml value, String other) {
+        var others = other.lines().collect(Collectors.toSet());
+        return value.textAt()
+                .filter(text -> text.strip().contains("\n"))
+                .map(file -> file.lines()
                         .filter(line -> !others.contains(line))
                         .findFirst()
-                        .orElse("…")
-                        .strip())
-                .orElseGet(() -> value.map(
-                                one -> one.textAt().map(String::strip).orElseGet(() -> Arguments.flow(one)))
-                        .orElse(""));
+                        .map(line -> values.of(object, path, line.strip()))
+                        .orElse(Words.ELLIPSIS))
+                .orElseGet(() -> values.of(object, path, value));
     }
 
     private static String shortened(String value) {

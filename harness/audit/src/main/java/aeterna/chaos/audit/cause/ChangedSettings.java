@@ -1,6 +1,8 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.extension.Arguments;
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestValues;
 import aeterna.chaos.manifest.VersionPair;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares two versions of the manifests. List items that have a name are matched by it. */
@@ -25,15 +28,19 @@ final class ChangedSettings {
 
     static List<ChangedSetting> of(VersionPair versions) {
         var changes = new ChangedSettings(versions);
+        var values = new ShownValues(Stream.concat(versions.before().stream(), versions.after().stream())
+                .filter(object -> KubeObjects.kind(object).equals("Service"))
+                .map(KubeObjects::name)
+                .collect(Collectors.toSet()));
         var earlier = new LinkedHashMap<String, Yaml>();
         versions.before().forEach(object -> earlier.put(versions.key(object), object));
         for (var object : versions.after()) {
             var before = Optional.ofNullable(earlier.remove(versions.key(object)));
-            changes.compare(new ChangedSetting(object, List.of(), "", before, Optional.of(object), object));
+            changes.compare(new ChangedSetting(object, List.of(), "", before, Optional.of(object), object, values));
         }
         earlier.values()
-                .forEach(object -> changes.found.add(
-                        new ChangedSetting(object, List.of(), "", Optional.of(object), Optional.empty(), object)));
+                .forEach(object -> changes.found.add(new ChangedSetting(
+                        object, List.of(), "", Optional.of(object), Optional.empty(), object, values)));
         return changes.found;
     }
 
@@ -90,11 +97,12 @@ final class ChangedSettings {
             ChangedSetting parent, String shown, String key, Optional<Yaml> before, Optional<Yaml> after) {
         return new ChangedSetting(
                 parent.object(),
-                Stream.concat(parent.path().stream(), Stream.of(shown)).toList(),
+                ManifestValues.below(parent.path(), shown),
                 Fixes.below(parent.pointer(), key),
                 before,
                 after,
-                after.or(parent::after).orElseThrow());
+                after.or(parent::after).orElseThrow(),
+                parent.values());
     }
 
     /** A container may mount one volume twice, so a name need not be unique. */

@@ -197,14 +197,14 @@ record VersionCauses(Facts facts) {
                 + change.name()
                 + change.before()
                         .flatMap(Yaml::textAt)
-                        .filter(value -> !change.mayBeSecret() && !value.contains("\n"))
+                        .filter(value -> change.mayShowEarlier() && !value.contains("\n"))
                         .map(value -> ": " + value)
                         .orElse(".");
         var fits = facts.history.isUpgrade()
                 || (change.before().isPresent() && !change.pointer().endsWith("/-"));
         return new Explanation.Fix(
                 text,
-                change.path().isEmpty() || change.mayBeSecret() || !fits
+                change.path().isEmpty() || !change.mayShowEarlier() || !fits
                         ? List.of()
                         : List.of(new Fixes(facts).restoring(change)));
     }

@@ -179,13 +179,13 @@ class VersionCausesTest {
 
     @Test
     void aChangeHasItsFileAndLine() {
-        var before = Yaml.parse("old.yaml", "{kind: ConfigMap, metadata: {name: a}, data: {size: '1', gone: x}}");
+        var before = Yaml.parse("old.yaml", "{kind: ConfigMap, metadata: {name: a}, data: {size: '1', gone: 5s}}");
         var after = Yaml.parse("new.yaml", "kind: ConfigMap\nmetadata:\n  name: a\ndata:\n  size: '2'\n");
 
         assertThat(ChangedSettings.of(new VersionPair("shop", List.of(before), List.of(after), Set.of(), false)))
                 .extracting(change -> change.text() + " " + change.place().place())
                 .containsExactly(
-                        "ConfigMap a, data.size: 1 → 2 new.yaml:5", "ConfigMap a, data.gone: removed x new.yaml:5");
+                        "ConfigMap a, data.size: 1 → 2 new.yaml:5", "ConfigMap a, data.gone: removed 5s new.yaml:5");
     }
 
     @Test

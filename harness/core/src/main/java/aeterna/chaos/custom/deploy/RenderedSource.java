@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * The objects of one source under {@code deploy}.
@@ -170,8 +169,10 @@ public record RenderedSource(
                 || KubeObjects.kind(object).isEmpty()
                 || (KubeObjects.name(object).isEmpty() && prefix.isEmpty())) {
             throw object.problem(
-                    "an object needs apiVersion, kind and metadata.name: "
-                            + StringUtils.abbreviate(StringUtils.normalizeSpace(object.document()), 120),
+                    "an object needs apiVersion, kind and metadata.name, but its keys are: "
+                            + (object.isMapping()
+                                    ? String.join(", ", object.map().keySet())
+                                    : "none"),
                     "Fix the manifest.");
         }
         return KubeObjects.name(object).isEmpty()

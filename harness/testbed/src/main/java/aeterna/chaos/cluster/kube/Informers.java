@@ -14,12 +14,14 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -154,19 +156,42 @@ final class Informers {
         }
     }
 
-    /** Without Helm's release records, which are large and compressed. */
-    static Subscription secrets(KubernetesClient client, Consumer<Yaml> listener) {
-        var informer = client.secrets()
-                .inAnyNamespace()
-                .withoutField("type", "helm.sh/release.v1")
-                .runnableInformer(0);
+    /** Without Helm's release records, which are large and compressed, and without the settings of Kubernetes itself. */
+    static Subscription configuration(KubernetesClient client, Consumer<Yaml> listener) {
         var json = client.getKubernetesSerialization();
-        informer.addEventHandler(
-                handler(secret -> listener.accept(Yaml.parse("Secret", json.asJson(secret))), (secret, missed) -> {}));
+        Consumer<HasMetadata> pass = object -> listener.accept(Yaml.parse(object.getKind(), json.asJson(object)));
+        var informers = List.of(
+                passing(client.secrets().inAnyNamespace().withoutField("type", "helm.sh/release.v1"), true, pass),
+                passing(
+                        client.configMaps().inAnyNamespace().withoutField("metadata.namespace", "kube-system"),
+                        true,
+                        pass),
+                // The variables and arguments of a pod never change.
+                passing(client.pods().inAnyNamespace().withoutField("metadata.namespace", "kube-system"), false, pass));
+        Subscription all = () -> informers.forEach(SharedIndexInformer::close);
+        try {
+            informers.forEach(SharedIndexInformer::run);
+        } catch (RuntimeException failed) {
+            all.close();
+            throw failed;
+        }
+        return all;
+    }
+
+    private static <T extends HasMetadata> SharedIndexInformer<T> passing(
+            Informable<T> objects, boolean withUpdates, Consumer<HasMetadata> listener) {
+        var informer = objects.runnableInformer(0);
+        var passed = ConcurrentHashMap.<String>newKeySet();
+        informer.addEventHandler(handler(
+                object -> {
+                    if (withUpdates || passed.add(object.getMetadata().getUid())) {
+                        listener.accept(object);
+                    }
+                },
+                (object, missed) -> {}));
         // A fault may stop the API server. A failure at the start is reported instead.
         informer.exceptionHandler((started, failed) -> started);
-        informer.run();
-        return informer::close;
+        return informer;
     }
 
     static Subscription leases(KubernetesClient client, String namespace, ChangeListener<LeaseStatus> listener) {

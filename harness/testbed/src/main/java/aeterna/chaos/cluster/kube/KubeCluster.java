@@ -280,8 +280,8 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public Subscription watchSecrets(Consumer<Yaml> listener) {
-        return Informers.secrets(client, listener);
+    public Subscription watchConfiguration(Consumer<Yaml> listener) {
+        return Informers.configuration(client, listener);
     }
 
     @Override

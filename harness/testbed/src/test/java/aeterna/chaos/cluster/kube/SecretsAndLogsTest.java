@@ -36,25 +36,38 @@ class SecretsAndLogsTest {
     void existingAndRotatedSecretsArePassedOn() throws Exception {
         try (var server = new MockWebServer();
                 var cluster = connect(server)) {
-            server.enqueue(new MockResponse.Builder()
-                    .body(("{'metadata':{'resourceVersion':'1'},'items':[" + secret("1111") + "]}").replace('\'', '"'))
-                    .build());
-            server.enqueue(new MockResponse.Builder()
-                    .webSocketUpgrade(new WebSocketListener() {
-                        @Override
-                        public void onOpen(WebSocket socket, Response response) {
-                            socket.send(("{'type':'MODIFIED','object':" + secret("2222") + "}").replace('\'', '"'));
-                        }
+            server.setDispatcher(new Dispatcher() {
+                @Override
+                public MockResponse dispatch(RecordedRequest request) {
+                    var secrets = request.getUrl().encodedPath().endsWith("/secrets");
+                    if (request.getUrl().queryParameter("watch") == null) {
+                        var list = "{'metadata':{'resourceVersion':'1'},'items':[" + (secrets ? secret("1111") : "")
+                                + "]}";
+                        return new MockResponse.Builder()
+                                .body(list.replace('\'', '"'))
+                                .build();
+                    }
+                    return new MockResponse.Builder()
+                            .webSocketUpgrade(new WebSocketListener() {
+                                @Override
+                                public void onOpen(WebSocket socket, Response response) {
+                                    if (secrets) {
+                                        socket.send(("{'type':'MODIFIED','object':" + secret("2222") + "}")
+                                                .replace('\'', '"'));
+                                    }
+                                }
 
-                        @Override
-                        public void onClosing(WebSocket socket, int code, String reason) {
-                            socket.close(code, reason);
-                        }
-                    })
-                    .build());
+                                @Override
+                                public void onClosing(WebSocket socket, int code, String reason) {
+                                    socket.close(code, reason);
+                                }
+                            })
+                            .build();
+                }
+            });
             var seen = new LinkedBlockingQueue<String>();
 
-            try (var watch = cluster.watchSecrets(
+            try (var watch = cluster.watchConfiguration(
                     secret -> seen.add(secret.textsAt("data").get("password")))) {
                 assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("1111");
                 assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("2222");
