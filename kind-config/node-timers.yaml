@@ -1,4 +1,4 @@
-# How quickly Kubernetes detects a failed node. Select a set with --timers (or -Dchaos.timers). The default is tuned.
+# How quickly Kubernetes detects a failed node. Select a set with --timers (or -Dchaos.timers). The default is stock.
 #
 # Pods on an unreachable node stay in Service endpoints until the node's lease is older than node-monitor-grace-period. That period, not
 # a database's leader election, determines how long clients are routed to the node.

@@ -5,6 +5,7 @@ deploy:
   - manifests: https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v1.30.2/releases/cnpg-1.30.2.yaml
   - manifests: cluster.yaml
   - manifests: schema.yaml
+nodeTimers: tuned    # assumes a cluster that notices a failed node in 10 s
 clients:
   db: {postgres: "db-rw:5432/app", secret: db-app}
 leaders:

@@ -1,6 +1,7 @@
 # Like `recommended`, with a planted defect: PostgreSQL acknowledges commits that are only in the page cache. Faults that keep the page
 # cache do not show it. The power cuts of PowerCutScenario catch it, and may leave the database unusable.
 basedOn: recommended
+testbed: {timers: tuned}
 
 changes:
   - patch: Cluster/aeterna-postgres

@@ -1,6 +1,7 @@
 # Like `recommended`, but with CloudNativePG's default timers and probes, and its operator deployed unchanged. It reproduces the
 # findings in docs/aeterna/findings.md.
 basedOn: recommended
+testbed: {timers: tuned}
 
 postgres:
   smartShutdownTimeout: 180

@@ -1,5 +1,6 @@
 # Like `recommended`, with a second gateway. It shows how a profile deploys an optional component.
 basedOn: recommended
+testbed: {timers: tuned}
 components: [partner-gateway]
 
 expected:

@@ -1,6 +1,7 @@
 # Like `recommended`, but Qdrant is used as Aeterna's own client code uses it. That code creates collections without a replication
 # factor, and upserts without `wait`. QdrantDurabilityScenario shows what this loses. After a lost volume, run `./chaos down`.
 basedOn: recommended
+testbed: {timers: tuned}
 
 qdrant:
   replicationFactor: 1

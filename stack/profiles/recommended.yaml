@@ -3,6 +3,9 @@
 #
 # The values aim at the recovery time (RTO) in Aeterna's HA requirements: 30 s after any single failure.
 
+testbed:
+  timers: tuned               # Kubernetes' defaults alone take 40 s or more to notice a failed node
+
 postgres:
   instances: 3                # one per zone; after one fails, a primary and a synchronous standby remain
   synchronousNodeCount: 1     # with 2 of 2, one failed standby would block all writes

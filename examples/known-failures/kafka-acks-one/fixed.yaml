@@ -2,6 +2,7 @@
 stack: kafka-acks-all
 namespace: kafka
 deploy: [kafka.yaml]
+nodeTimers: tuned    # assumes a cluster that notices a failed node in 10 s
 clients:
   orders: {kafka: "kafka:9092", acks: all, topicConfig: {flush.messages: 1}, every: 500ms, deadline: 5s}
 leaders:

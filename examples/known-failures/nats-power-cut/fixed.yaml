@@ -2,6 +2,7 @@
 stack: nats-sync-always
 namespace: nats
 deploy: [sync-always.yaml, nats.yaml]
+nodeTimers: tuned    # assumes a cluster that notices a failed node in 10 s
 clients:
   orders:
     image: busybox:1.37.0

@@ -2,6 +2,7 @@
 stack: nats-default
 namespace: nats
 deploy: [sync-default.yaml, nats.yaml]
+nodeTimers: tuned    # assumes a cluster that notices a failed node in 10 s
 clients:
   orders:
     image: busybox:1.37.0

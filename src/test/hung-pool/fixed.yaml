@@ -1,6 +1,7 @@
 # stack.yaml with a socket timeout. HELD.
 stack: pool-timeout
 deploy: [timeout.yaml, app.yaml]
+nodeTimers: tuned    # assumes a cluster that notices a failed node in 10 s
 clients:
   user: {http: "web:8080/", every: 200ms}
 promises: {recoveryTime: 30s, redundancyTime: 2m}

@@ -1,5 +1,6 @@
 stack: museum
 deploy: app.yaml
+nodeTimers: tuned    # assumes a cluster that notices a failed node in 10 s
 clients:
   visitor: {http: "web:8080/"}
 promises: {recoveryTime: 20s, redundancyTime: 1m}

@@ -68,7 +68,9 @@ final class UpCommand implements Runnable {
         long began = cliContext.clock().nanos();
         var wanted = own.request(cliContext.home(), stackOptions, options, List.of(), Optional.empty())
                 .withChart(release.chart());
-        var request = options.request(cliContext, wanted.profile());
+        var request = bare && wanted.own().isEmpty() && !stackOptions.namesProfile()
+                ? options.bare(cliContext, wanted.profile())
+                : options.request(cliContext, wanted.profile());
         var out = cliContext.out();
         if (dryRun) {
             var harness = options.harness(cliContext);

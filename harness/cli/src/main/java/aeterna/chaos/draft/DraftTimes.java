@@ -1,20 +1,14 @@
 package aeterna.chaos.draft;
 
-import aeterna.chaos.manifest.ManifestModel;
-import aeterna.chaos.model.testbed.NodeTimers;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The times that a whole draft promises.
  *
  * @param limit the recovery time that fits every fault, so that the default faults can be run by name
  */
-record DraftTimes(List<DraftTarget> targets, ManifestModel stack, Duration limit) {
-
-    /** Waits end after five minutes unless the file sets a timeout. */
-    private static final Duration WITHOUT_TIMEOUT = Duration.ofMinutes(4);
+record DraftTimes(List<DraftTarget> targets, Duration limit) {
 
     String recoveryTime() {
         return DraftExperiment.text(limit);
@@ -29,17 +23,10 @@ record DraftTimes(List<DraftTarget> targets, ManifestModel stack, Duration limit
         return (3 + probes) + "m";
     }
 
-    /** The comments about node timers. Stock timers would replace a running default testbed, and make each node fault take minutes. */
+    /** The comments about node timers. */
     List<String> timers() {
-        var stock = DraftFaults.longest(
-                targets, new DraftLimits(stack, new NodeTimers("stock", Map.of(), Map.of(), Map.of())), true);
         return List.of(
-                "# The testbed has tuned node timers, and results say so. Managed clusters take about 50s to notice a failed node.",
-                "# To test with their timers, enable the next line"
-                        + (stock.equals(limit) ? "" : " and set recoveryTime to " + DraftExperiment.text(stock))
-                        + (stock.compareTo(WITHOUT_TIMEOUT) > 0
-                                ? " and observation.timeout to " + (stock.toMinutes() + 3) + "m."
-                                : "."),
-                "# nodeTimers: stock");
+                "# Kubernetes notices a failed node after about 50s. Enable the next line only if production has faster timers.",
+                "# nodeTimers: tuned");
     }
 }

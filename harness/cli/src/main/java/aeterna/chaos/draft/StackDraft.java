@@ -150,7 +150,7 @@ public record StackDraft(
                         new DraftAuditErrors(targets, written(clients), namespace)
                                 .experiments(manifests.objects(), context.topology(), faults),
                         faults);
-        var times = new DraftTimes(targets, limits.stack(), faults.longest().time());
+        var times = new DraftTimes(targets, faults.longest().time());
         var byName = new DraftDefaultFaults(StackWorkloads.of(manifests.in(namespace), namespace), context.file());
 
         var lines = new ArrayList<String>();

@@ -43,21 +43,20 @@ class ExperimentsDraftTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        Deployment  | 2 | ''                                        | 15 | 30  | to 75s.
-        DaemonSet   | 1 | ''                                        | 15 | 30  | to 75s.
-        StatefulSet | 3 | ''                                        | 30 | 40  | to 90s.
-        Deployment  | 1 | ''                                        | 30 | 65  | to 390s and observation.timeout to 9m.
-        Deployment  | 1 | 'readinessProbe: {initialDelaySeconds: 60}' | 85 | 120 | to 445s and
+        Deployment  | 2 | ''                                        | 15 | 30
+        DaemonSet   | 1 | ''                                        | 15 | 30
+        StatefulSet | 3 | ''                                        | 30 | 40
+        Deployment  | 1 | ''                                        | 30 | 65
+        Deployment  | 1 | 'readinessProbe: {initialDelaySeconds: 60}' | 85 | 120
         """)
-    void theLimitsFitTheTimers(String kind, int replicas, String container, long pod, long node, String stock)
-            throws IOException {
+    void theLimitsFitTheTimers(String kind, int replicas, String container, long pod, long node) throws IOException {
         var manifests = served(kind, "web", replicas, container);
         var file = draft(manifests);
 
         assertThat(file.experiment("pod-kill-web").orElseThrow().times().recoveryTime())
                 .hasSeconds(pod);
         assertThat(file.promises().recoveryTime()).hasSeconds(node);
-        assertThat(text(manifests)).contains("set recoveryTime " + stock).doesNotContain("Expect BROKEN");
+        assertThat(text(manifests)).doesNotContain("Expect BROKEN");
     }
 
     @Test

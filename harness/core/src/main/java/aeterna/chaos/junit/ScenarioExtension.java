@@ -16,6 +16,7 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.topology.TopologyFile;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -62,6 +63,8 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
         var request = ScenarioRun.request(context);
         var about = scenario.getAnnotation(ChaosScenario.class);
         var session = session(context);
+        // The run may have inherited the topology of a running testbed.
+        requireTopology(scenario, about.topology(), session.testbed().topology(), request.home());
         if (!about.usually().isEmpty() && ScenarioRounds.finished(context).isEmpty()) {
             session.ready(name(context), DurationText.parse(about.usually()));
         }
@@ -118,10 +121,13 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
 
     /** Rejects a topology that is not equivalent to the scenario's. */
     static void requireTopology(Class<?> scenario, String needed, RunRequest request) {
-        var given = request.testbed().topology();
+        requireTopology(scenario, needed, request.testbed().topology(), request.home());
+    }
+
+    private static void requireTopology(Class<?> scenario, String needed, Topology given, Path home) {
         if (!needed.isEmpty()
                 && !given.name().equals(needed)
-                && !given.canReplace(new TopologyFile(request.home().resolve("kind-config")).read(needed))) {
+                && !given.canReplace(new TopologyFile(home.resolve("kind-config")).read(needed))) {
             throw new Problem(
                     scenario.getSimpleName() + " needs the topology " + needed
                             + " or one with as many zones, but the run uses " + given.name(),

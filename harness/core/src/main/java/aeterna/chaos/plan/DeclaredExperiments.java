@@ -1,6 +1,8 @@
 package aeterna.chaos.plan;
 
+import aeterna.chaos.cluster.EffectiveNodeTimers;
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.HeldFault;
@@ -8,12 +10,15 @@ import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.catalog.FaultBuilder;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.floor.LostZone;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.BlastRadiusLimit;
+import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
@@ -27,6 +32,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /**
  * Turns experiments that are given as data into faults that a run can select and inject.
@@ -40,8 +46,10 @@ public record DeclaredExperiments(
         String location,
         Optional<String> existingNamespace,
         Function<ComponentStack, RoleTargets> roles) {
-    /** The default duration of a fault. Kubernetes does not notice a node that is unreachable for less. */
+    /** The default duration of a fault, unless {@link #usualHold} needs longer. */
     public static final Hold USUAL_HOLD = Hold.untilServed(Duration.ofSeconds(30));
+
+    private static final Duration REACTION = Duration.ofSeconds(10);
 
     /** The entry that defines the fault; empty for a default fault. */
     public Optional<ExperimentSpec> entry(AimedFault fault) {
@@ -55,6 +63,30 @@ public record DeclaredExperiments(
     /** The experiment with the fault, and with the duration, blast radius and observation settings of its entry, if it has one. */
     public static Experiment injecting(
             Experiment base, Fault fault, Optional<ExperimentSpec> spec, ServiceObjectives objectives) {
+        return injecting(base, fault, spec, objectives, USUAL_HOLD);
+    }
+
+    /** The same on a testbed, whose node timers decide the default duration of a node fault. */
+    public static Experiment injecting(
+            Experiment base,
+            Fault fault,
+            Optional<ExperimentSpec> spec,
+            ServiceObjectives objectives,
+            Testbed testbed) {
+        var usual = testbed.disposable() && fault.nodeDetection(testbed).isPresent()
+                ? usualHold(new EffectiveNodeTimers(testbed.cluster()).read())
+                : USUAL_HOLD;
+        return injecting(base, fault, spec, objectives, usual);
+    }
+
+    /** The default duration of a node fault. The node must become NotReady, and the stack needs time to react to that. */
+    public static Hold usualHold(NodeTimers timers) {
+        var noticed = LostZone.after(FailureMode.SILENT, timers).most().total();
+        return Hold.untilServed(ComparableUtils.max(USUAL_HOLD.minimum(), noticed.plus(REACTION)));
+    }
+
+    private static Experiment injecting(
+            Experiment base, Fault fault, Optional<ExperimentSpec> spec, ServiceObjectives objectives, Hold usual) {
         var experiment = objectives
                 .timeout()
                 .map(base::timeout)
@@ -64,7 +96,7 @@ public record DeclaredExperiments(
                 .bound(spec.flatMap(ExperimentSpec::blastRadius).orElse(BlastRadiusLimit.USUAL));
         return fault instanceof HeldFault held
                 ? experiment.inject(new HeldFault.Held(
-                        held, spec.flatMap(ExperimentSpec::hold).orElse(USUAL_HOLD)))
+                        held, spec.flatMap(ExperimentSpec::hold).orElse(usual)))
                 : experiment.inject((OneShotFault) fault);
     }
 

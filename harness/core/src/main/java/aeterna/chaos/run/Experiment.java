@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.compare.ComparableUtils;
 import org.apiguardian.api.API;
 
 /**
@@ -36,6 +37,8 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE)
 public final class Experiment {
+    private static final Duration BEYOND_LIMIT = Duration.ofMinutes(1);
+
     private final String hypothesis;
     private List<SteadyCheck> steadyWhen = List.of();
     private List<SteadyCheck> beginWhen = List.of();
@@ -203,7 +206,7 @@ public final class Experiment {
 
     /**
      * The timeout of each wait in the attempt, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
-     * but clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.
+     * or a minute more than the promised recovery time if that is longer. But clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.
      */
     public Experiment timeout(Duration limit) {
         return with(next -> {
@@ -353,8 +356,15 @@ public final class Experiment {
         return observers;
     }
 
+    /** A default that ended a wait before a promised limit would turn a kept promise into a miss. */
     Duration timeout() {
-        return timeout;
+        return timeoutSet
+                ? timeout
+                : promises.stream()
+                        .filter(Promise::limitsOutages)
+                        .flatMap(promise -> promise.limit().stream())
+                        .map(limit -> limit.plus(BEYOND_LIMIT))
+                        .reduce(timeout, ComparableUtils::max);
     }
 
     /** Whether the user chose how long to wait for a recovery. */
@@ -364,7 +374,7 @@ public final class Experiment {
 
     /** The duration of the fault if the clients never recover: see {@link #healAfter}. */
     Duration longestHold() {
-        var untilTimeout = hold.minimum().plus(timeout);
+        var untilTimeout = hold.minimum().plus(timeout());
         return healAfter.isZero() || !surge.isEmpty()
                 ? untilTimeout
                 : Collections.min(List.of(untilTimeout, Collections.max(List.of(hold.minimum(), healAfter))));
@@ -379,7 +389,7 @@ public final class Experiment {
         var needed = Stream.concat(
                         Stream.of(longestHold()), promises.stream().flatMap(promise -> promise.limit().stream()))
                 .toList();
-        return served ? timeout : Collections.min(List.of(timeout, Collections.max(needed)));
+        return served ? timeout() : Collections.min(List.of(timeout(), Collections.max(needed)));
     }
 
     Duration linger() {
@@ -392,7 +402,7 @@ public final class Experiment {
     }
 
     Duration budget() {
-        return budget.isZero() ? timeout.multipliedBy(5).plus(hold.minimum()).plus(linger) : budget;
+        return budget.isZero() ? timeout().multipliedBy(5).plus(hold.minimum()).plus(linger) : budget;
     }
 
     BlastRadiusLimit bound() {

@@ -158,7 +158,7 @@ public final class Harness {
 
     /** What the testbed could do after {@code up}. Nothing is pulled, built or created. */
     public Set<Capability> expectedCapabilities(TestbedRequest request) {
-        return testbeds.expectedCapabilities(request);
+        return testbeds.expectedCapabilities(provider(Progress.none()).inherit(request));
     }
 
     StorageAddOn storage() {

@@ -15,7 +15,9 @@ import aeterna.chaos.stackfile.CustomPorts;
 import aeterna.chaos.topology.NodeTimersFile;
 import aeterna.chaos.topology.TopologyFile;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -26,8 +28,8 @@ public final class TestbedDefaults {
     /** The topology's name: a file of {@code kind-config/} without its ending. */
     public static final String TOPOLOGY = "three-zones";
 
-    /** The node timers: a block of {@code kind-config/node-timers.yaml}. */
-    public static final String TIMERS = "tuned";
+    /** Kubernetes' own node timers: a block of {@code kind-config/node-timers.yaml}. */
+    public static final String TIMERS = "stock";
 
     /** Leaves the choice of the provider to the harness. */
     public static final String AUTO = "auto";
@@ -72,8 +74,19 @@ public final class TestbedDefaults {
     public static TestbedRequest request(
             Path home, Profile profile, String name, String topology, String timers, Consumer<String> tell) {
         Stacks.builtIn().ifPresent(stack -> stack.validate(profile));
+        return request(home, stated(profile), name, topology, timers, tell);
+    }
+
+    /** A verdict must not depend on the timers that an earlier command chose, so every stack counts as stating its own. */
+    private static Map<String, String> stated(Profile profile) {
+        var stated = new HashMap<>(profile.testbed());
+        stated.putIfAbsent("timers", TIMERS);
+        return stated;
+    }
+
+    private static TestbedRequest request(
+            Path home, Map<String, String> wanted, String name, String topology, String timers, Consumer<String> tell) {
         var folder = home.resolve("kind-config");
-        var wanted = profile.testbed();
         var read = new TopologyFile(folder)
                 .look(topology.isEmpty() ? wanted.getOrDefault("topology", TOPOLOGY) : topology);
         read.remarks()
@@ -83,18 +96,41 @@ public final class TestbedDefaults {
                 published(read.topology()),
                 new NodeTimersFile(folder.resolve("node-timers.yaml"))
                         .read(timers.isEmpty() ? wanted.getOrDefault("timers", TIMERS) : timers),
-                provider(AUTO));
+                provider(AUTO),
+                new TestbedRequest.Origins(
+                        origin(topology, wanted.containsKey("topology")),
+                        origin(timers, wanted.containsKey("timers")),
+                        TestbedRequest.Origin.DEFAULT));
+    }
+
+    private static TestbedRequest.Origin origin(String option, boolean stated) {
+        if (!option.isEmpty()) {
+            return TestbedRequest.Origin.OPTION;
+        }
+        return stated ? TestbedRequest.Origin.STACK : TestbedRequest.Origin.DEFAULT;
     }
 
     /** The testbed that the options select. */
     public static TestbedRequest request(Path home, Profile profile, RunOptions options, Consumer<String> say) {
-        return request(
-                        home,
-                        profile,
-                        options.text(RunOption.NAME),
-                        options.text(RunOption.TOPOLOGY),
-                        options.text(RunOption.TIMERS),
-                        say)
-                .by(provider(options.text(RunOption.PROVIDER)));
+        return request(home, profile, stated(profile), options, say);
+    }
+
+    /** The testbed that the options select, if no stack is to be deployed. It keeps the node timers of a running testbed. */
+    public static TestbedRequest bare(Path home, Profile profile, RunOptions options, Consumer<String> say) {
+        return request(home, profile, Map.of(), options, say);
+    }
+
+    private static TestbedRequest request(
+            Path home, Profile profile, Map<String, String> wanted, RunOptions options, Consumer<String> say) {
+        Stacks.builtIn().ifPresent(stack -> stack.validate(profile));
+        var request = request(
+                home,
+                wanted,
+                options.text(RunOption.NAME),
+                options.text(RunOption.TOPOLOGY),
+                options.text(RunOption.TIMERS),
+                say);
+        var provider = options.text(RunOption.PROVIDER);
+        return provider.isEmpty() || provider.equals(AUTO) ? request : request.by(provider(provider));
     }
 }

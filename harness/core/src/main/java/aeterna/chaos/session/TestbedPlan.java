@@ -23,8 +23,10 @@ public final class TestbedPlan {
      * @param stack what would be deployed on it; empty for the cluster alone
      */
     public static List<String> lines(
-            Harness harness, Provider provider, TestbedRequest request, Optional<StackRequest> stack) {
+            Harness harness, Provider provider, TestbedRequest asked, Optional<StackRequest> stack) {
         var lines = new ArrayList<String>();
+        // The preview below reports an unavailable Docker.
+        var request = look(new ArrayList<>(), () -> provider.inherit(asked)).orElse(asked);
         var prospect = look(lines, () -> provider.prospect(request))
                 .orElseGet(() -> new TestbedPreview(request.topology(), false, "would be created"));
         var topology = prospect.topology();

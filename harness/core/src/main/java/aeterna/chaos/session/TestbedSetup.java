@@ -22,6 +22,7 @@ import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.session.parts.RunConditions;
 import aeterna.chaos.session.testbed.CreatedResources;
 import aeterna.chaos.session.testbed.ExistingClusterRun;
+import aeterna.chaos.session.testbed.HandDeployed;
 import aeterna.chaos.session.testbed.MovedPorts;
 import aeterna.chaos.session.testbed.OtherStacks;
 import aeterna.chaos.session.testbed.PreparationTimes;
@@ -49,7 +50,6 @@ import java.util.stream.Stream;
  */
 public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairable {
     private final Harness harness;
-    private final TestbedRequest request;
 
     private final Timekeeper clock;
     private final Progress progress;
@@ -59,6 +59,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private final PreparationTimes times;
     private final Map<String, String> imageIds = new TreeMap<>();
     private final StackSecrets secrets = new StackSecrets();
+    private TestbedRequest request;
     private StackRequest wanted;
     private StackPlan plan;
     private Consumer<Testbed> clearing = any -> {};
@@ -106,6 +107,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
      * @param withStack whether to prepare the stack's images too, and to check that this machine has room for the stack
      */
     public Testbed up(boolean withStack) {
+        request = provider.inherit(request);
         created = CreatedResources.look(provider, request.name(), wanted.keep());
         if (created.testbedIsOurs()) {
             harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
@@ -127,7 +129,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             warnOfShortage(harness.footprint(request, withStack ? imagesInPods() : List.of(), false));
         }
         reservation = provider.reserve(request.name());
-        testbed = provider.up(request, progress);
+        testbed = provider.up(request, progress, this::requireReplaceable);
         MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
         var journal = harness.journal(clock, Watcher.none());
         harness.leftovers(journal).undo(testbed, tell);
@@ -147,6 +149,14 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             OtherStacks.notice(testbed.cluster(), own).ifPresent(tell);
         }
         return testbed;
+    }
+
+    private void requireReplaceable(String why) {
+        HandDeployed.requireNone(provider, request.name(), why, isHandDeployed());
+    }
+
+    private boolean isHandDeployed() {
+        return wanted.own().filter(own -> own.file().source().isEmpty()).isPresent();
     }
 
     /** @param loadImages runs while metrics-server starts */
@@ -329,6 +339,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     @Override
     public ComponentStack replace() {
         testbed.requireDisposable();
+        requireReplaceable("it could not be repaired");
         try {
             testbed.close();
         } catch (RuntimeException gone) {
@@ -341,7 +352,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** Deploys the stack again with empty volumes. A stack that the harness did not deploy is left as it is. */
     ComponentStack reinstall(ComponentStack stack) {
-        if (wanted.own().filter(own -> own.file().source().isEmpty()).isPresent()) {
+        if (isHandDeployed()) {
             return stack;
         }
         times.begin(Activity.REPAIR);

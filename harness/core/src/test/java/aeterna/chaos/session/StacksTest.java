@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StacksTest {
 
     @ParameterizedTest
-    @CsvSource({"'', '', tuned", "'nodeTimers: stock', '', stock", "'nodeTimers: stock', tuned, tuned"})
+    @CsvSource({"'', '', stock", "'nodeTimers: tuned', '', tuned", "'nodeTimers: stock', tuned, tuned"})
     void theTimersOfAStackFileApplyUnlessTheOptionOverridesThem(
             String line, String option, String expected, @TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("stack.yaml"), """

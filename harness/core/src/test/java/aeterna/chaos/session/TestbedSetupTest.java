@@ -3,12 +3,15 @@ package aeterna.chaos.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeProvider;
 import aeterna.chaos.fakes.ForeignTestbed;
+import aeterna.chaos.format.RunOption;
+import aeterna.chaos.format.RunOptions;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
@@ -121,6 +124,58 @@ class TestbedSetupTest {
         assertThatThrownBy(() -> setup.up(false)).isInstanceOf(Problem.class);
         setup.close();
         assertThat(provider.acts).isEmpty();
+    }
+
+    @Test
+    void aTestbedIsReplacedOnlyIfTheHarnessDeployedItsWorkloads() {
+        provider.unusable = Optional.of("it has other timers");
+        warm.pod("kube-system", "dns", "node-1", Map.of());
+        warm.pod("legacy", "db", "node-1", Map.of());
+        warm.objects.put("Namespace/legacy", "{\"metadata\": {\"managedFields\": [{\"manager\": \"helm\"}]}}");
+
+        assertThatThrownBy(() -> setup.up(false)).isInstanceOf(Problem.class).hasMessageContaining("legacy");
+        assertThat(provider.acts).containsExactly("reserve for WORK");
+
+        warm.objects.compute("Namespace/legacy", (id, text) -> text.replace("helm", Cluster.FIELD_MANAGER));
+        setup.up(false);
+        assertThat(provider.acts).endsWith("up fake");
+    }
+
+    @Test
+    void theTestbedOfAStackWithoutDeployIsNeverReplaced() throws IOException {
+        var file = state.resolve("shop.yaml");
+        Files.writeString(file, Files.readString(file).replace("deploy: web.yaml", ""));
+        var stack = StackRequest.own(file, List.of(), Duration.ofMinutes(1), false);
+        var request = TestbedDefaults.request(HOME, stack.profile(), "fake", "", "", told::add);
+        setup = new TestbedSetup(harness, provider, request, stack, Timekeeper.system(), Progress.none(), told::add);
+        setup.up(false);
+
+        assertThatThrownBy(setup::replace).isInstanceOf(Problem.class);
+        provider.unusable = Optional.of("it has other timers");
+        assertThatThrownBy(() -> setup.up(false)).isInstanceOf(Problem.class);
+        assertThat(provider.acts).containsOnlyOnce("up fake").doesNotContain("down fake");
+    }
+
+    @Test
+    void omittedOptionsAreInheritedButAStackKeepsItsTimers() {
+        var profile = StackRequest.own(state.resolve("shop.yaml"), List.of(), Duration.ofMinutes(1), false)
+                .profile();
+        var running = TestbedDefaults.request(HOME, profile, "fake", "two-zones", "tuned", told::add)
+                .by("kind");
+        var none = RunOptions.none();
+
+        var run = TestbedDefaults.request(HOME, profile, none, told::add).inheriting(running);
+        assertThat(run.topology()).isEqualTo(running.topology());
+        assertThat(run.provider()).isEqualTo("kind");
+        assertThat(run.timers().name()).isEqualTo("stock");
+        assertThat(TestbedDefaults.bare(HOME, profile, none, told::add)
+                        .inheriting(running)
+                        .timers())
+                .isEqualTo(running.timers());
+
+        var chosen = none.with(RunOption.TOPOLOGY, "three-zones").with(RunOption.PROVIDER, "k3s");
+        var other = TestbedDefaults.request(HOME, profile, chosen, told::add);
+        assertThat(other.inheriting(running)).isEqualTo(other);
     }
 
     @Test

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A provider of one testbed that is there already; others can keep it. */
 public final class FakeProvider implements Provider {
@@ -18,6 +19,9 @@ public final class FakeProvider implements Provider {
 
     /** What is done for each refusal, such as what the one who keeps it does meanwhile. */
     public Runnable whileKept = () -> {};
+
+    /** Why the testbed has to be replaced. */
+    public Optional<String> unusable = Optional.empty();
 
     /** Whether making a testbed fails. */
     public boolean engineGone;
@@ -52,6 +56,12 @@ public final class FakeProvider implements Provider {
             throw new Problem("the engine is gone", "Start it.");
         }
         return testbed.orElseThrow();
+    }
+
+    @Override
+    public Testbed up(TestbedRequest request, Progress progress, Consumer<String> beforeReplacing) {
+        unusable.ifPresent(beforeReplacing);
+        return up(request, progress);
     }
 
     @Override

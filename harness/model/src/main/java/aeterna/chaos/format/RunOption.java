@@ -145,12 +145,12 @@ public enum RunOption {
             HelpSection.TESTBED,
             text("--topology", "NAME|FILE").repeatedIn(UP_AND_RUN),
             "The testbed's zones and nodes: a name in kind-config/, or a kind configuration file (default: from"
-                    + " the profile, otherwise three-zones)."),
+                    + " the profile, otherwise that of the running testbed, or three-zones)."),
     TIMERS(
             HelpSection.TESTBED,
             text("--timers", "NAME").repeatedIn(UP_AND_RUN),
             "Node failure detection timers from kind-config/node-timers.yaml: stock (Kubernetes defaults) or tuned"
-                    + " (default: nodeTimers in the stack file, or from the profile, otherwise tuned)."),
+                    + " (default: nodeTimers in the stack file, or from the profile, otherwise stock)."),
     NAME(
             HelpSection.TESTBED,
             text("--name", "NAME")
@@ -162,7 +162,7 @@ public enum RunOption {
     PROVIDER(
             HelpSection.TESTBED,
             text("--provider", "NAME").advanced().byDefault("auto").repeatedIn(UP_AND_RUN),
-            "The Kubernetes distribution: k3s, kind, or auto for k3s (default: auto)."),
+            "The Kubernetes distribution: k3s, kind, or auto for that of the running testbed, otherwise k3s (default: auto)."),
     IMAGE_SOURCE(
             HelpSection.TESTBED,
             text("--image-source", "MODE")

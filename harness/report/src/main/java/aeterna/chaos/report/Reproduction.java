@@ -10,7 +10,7 @@ public final class Reproduction {
 
     // The defaults of a run's options: a command need not name them.
     private static final String TOPOLOGY = "three-zones";
-    private static final String TIMERS = "tuned";
+    private static final String TIMERS = "stock";
     private static final String PROVIDER = "k3s";
 
     /** These experiments are selected with {@code --faults}, unlike scenarios. */

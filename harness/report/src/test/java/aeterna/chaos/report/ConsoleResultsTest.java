@@ -109,7 +109,7 @@ class ConsoleResultsTest {
               Cause  Deployment web stops all old pods first.   app.yaml:9
               Log    pool exhausted
               Fix    strategy: RollingUpdate
-              Rerun  ./chaos run 'roll-out[web]' --stack stack.yaml --seed 42
+              Rerun  ./chaos run 'roll-out[web]' --stack stack.yaml --seed 42 --timers tuned
 
             Conditions: node timers: tuned
             1 HELD, 1 BROKEN. No data was checked. Report: reports/latest/report.html""");

@@ -63,6 +63,6 @@ class ReproductionTest {
                 "");
         assertThat(Reproduction.command(setting))
                 .isEqualTo(
-                        "./chaos run --name second --timers tuned kill-pod --stack s.yaml --seed 42 --topology './my zones.yaml'");
+                        "./chaos run --name second kill-pod --stack s.yaml --seed 42 --topology './my zones.yaml' --timers tuned");
     }
 }

@@ -35,6 +35,9 @@ import java.util.function.Consumer;
 
 /** The Kubernetes API of a testbed. Thread-safe. */
 public interface Cluster extends AutoCloseable {
+    /** The owner of the fields that {@link #apply} sets. */
+    String FIELD_MANAGER = "aeterna-chaos";
+
     /** The nodes as the API server sees them now, by name. */
     List<NodeStatus> nodes();
 

@@ -3,6 +3,7 @@ package aeterna.chaos.cluster;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Creates, finds and removes testbeds.
@@ -27,6 +28,16 @@ public interface Provider {
      * Returns when all nodes are Ready and the add-ons are running.
      */
     Testbed up(TestbedRequest request, Progress progress);
+
+    /** The same, but first tells {@code beforeReplacing} why an existing testbed is about to be removed. It may refuse by throwing. */
+    default Testbed up(TestbedRequest request, Progress progress, Consumer<String> beforeReplacing) {
+        return up(request, progress);
+    }
+
+    /** The request with the running testbed's value for each setting that nobody chose. */
+    default TestbedRequest inherit(TestbedRequest request) {
+        return request;
+    }
 
     /** A dry run of {@link #up}. */
     TestbedPreview prospect(TestbedRequest request);

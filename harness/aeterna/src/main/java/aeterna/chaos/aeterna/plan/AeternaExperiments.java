@@ -146,7 +146,12 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
                         Reads.through(stack.cache().direct(), ofMillis(200)),
                         Reads.through(stack.opal().toCapacity(), ofMillis(500)))
                 .promise(promises(spec).toArray(Promise[]::new));
-        var whole = DeclaredExperiments.injecting(experiment, aimed.on(stack), Optional.of(spec), spec.objectives());
+        var whole = DeclaredExperiments.injecting(
+                experiment,
+                aimed.on(stack),
+                Optional.of(spec),
+                spec.objectives(),
+                stack.settings().testbed());
         if (whole.safetyOnly() && !spec.allowsLoss()) {
             for (var store : List.<Endpoint>of(stack.pooler(), stack.qdrant().anyPeer())) {
                 whole = whole.alsoUnder(

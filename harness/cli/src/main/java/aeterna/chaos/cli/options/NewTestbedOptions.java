@@ -82,6 +82,11 @@ public final class NewTestbedOptions extends DeclaredOptions {
         return TestbedDefaults.request(cliContext.home(), profile, values(), cliContext.out()::println);
     }
 
+    /** The requested testbed, if no stack is selected. */
+    public TestbedRequest bare(CliContext cliContext, Profile profile) {
+        return TestbedDefaults.bare(cliContext.home(), profile, values(), cliContext.out()::println);
+    }
+
     public Harness harness(CliContext cliContext) {
         return new Harness(
                 cliContext.home(), testbed.name(), images.mode(), cliContext.programs(), cliContext.environment());

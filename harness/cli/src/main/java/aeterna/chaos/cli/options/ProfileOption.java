@@ -14,6 +14,10 @@ public final class ProfileOption extends DeclaredOptions {
         return values().text(RunOption.PROFILE);
     }
 
+    boolean isGiven() {
+        return values().given(RunOption.PROFILE).isPresent();
+    }
+
     public Profile read(Path home) {
         return Profile.read(home.resolve("stack"), name());
     }

@@ -24,6 +24,10 @@ public final class StackOptions extends DeclaredOptions {
         return "--profile=" + profile.name();
     }
 
+    public boolean namesProfile() {
+        return profile.isGiven();
+    }
+
     public StackRequest request(Path home, FlavourChoice flavours) {
         return new StackRequest(profile.read(home), flavours, steadyWithin(), values().isOn(RunOption.KEEP));
     }

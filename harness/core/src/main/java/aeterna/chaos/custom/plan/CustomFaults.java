@@ -181,7 +181,8 @@ public final class CustomFaults implements StackFaults {
                         : experiment,
                 fault,
                 spec,
-                objectives);
+                objectives,
+                stack.settings().testbed());
         return whole.safetyOnly() && spec.filter(ExperimentSpec::allowsLoss).isEmpty()
                 ? new SafetyWorkloads(file, objectives.consistency()).addTo(whole, stack::endpoint)
                 : whole;

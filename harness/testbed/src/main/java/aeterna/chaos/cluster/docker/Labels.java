@@ -19,6 +19,9 @@ public final class Labels {
     /** A digest of the testbed's request. A testbed with another digest is not reused. */
     public static final String REQUEST = "aeterna.chaos/request";
 
+    /** The request as JSON, with its preferred ports. Later commands inherit from it. */
+    public static final String ASKED = "aeterna.chaos/asked";
+
     /** On nodes that run this project's image, from which they inherit it. */
     public static final String RECIPE = "aeterna.chaos/recipe";
 

@@ -3,6 +3,7 @@ package aeterna.chaos.cluster.docker;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.model.Topology;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.commons.codec.digest.DigestUtils;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,9 +21,10 @@ public final class RequestLabel {
      * The labels of every container of a testbed.
      *
      * @param made the request with the assigned ports
-     * @param digest the digest of the original request, with the preferred ports
+     * @param asked the original request, with the preferred ports
+     * @param digest its digest
      */
-    public static Map<String, String> labels(TestbedRequest made, String digest) {
+    public static Map<String, String> labels(TestbedRequest made, TestbedRequest asked, String digest) {
         return Map.of(
                 Labels.TESTBED,
                 made.name(),
@@ -30,8 +32,15 @@ public final class RequestLabel {
                 JSON.writeValueAsString(made.topology()),
                 Labels.REQUEST,
                 digest,
+                Labels.ASKED,
+                JSON.writeValueAsString(asked),
                 Labels.PROVIDER,
                 made.provider());
+    }
+
+    /** The request that a testbed was created for; empty if an earlier version created it. */
+    public static Optional<TestbedRequest> asked(Map<String, String> labels) {
+        return Optional.ofNullable(labels.get(Labels.ASKED)).map(text -> JSON.readValue(text, TestbedRequest.class));
     }
 
     public static Topology topology(String label) {

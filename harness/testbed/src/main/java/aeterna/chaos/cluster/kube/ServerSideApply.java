@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster.kube;
 
+import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.Refusal;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestJson;
@@ -64,7 +65,7 @@ record ServerSideApply(KubernetesClient client, ManifestJson json) {
             client.resource(object)
                     .patch(new PatchContext.Builder()
                             .withPatchType(PatchType.SERVER_SIDE_APPLY)
-                            .withFieldManager("aeterna-chaos")
+                            .withFieldManager(Cluster.FIELD_MANAGER)
                             .withForce(true)
                             // A field that the API server does not know would otherwise be dropped in silence.
                             .withFieldValidation("Strict")

@@ -36,7 +36,8 @@ class KindNodesTest {
     }
 
     private static List<Container> ours(Container... containers) {
-        return KindNodes.ours("t", List.of(containers), List.of(network(RequestLabel.labels(REQUEST, "digest"))));
+        return KindNodes.ours(
+                "t", List.of(containers), List.of(network(RequestLabel.labels(REQUEST, REQUEST, "digest"))));
     }
 
     @Test

@@ -12,8 +12,10 @@ class RequestLabelTest {
     @Test
     void aTestbedIsFoundAgainByItsShapeAndToldFromOthers() {
         var three = request("three-zones", "tuned");
-        var labels = RequestLabel.labels(three, RequestLabel.digest(three, "node:1"));
+        var labels = RequestLabel.labels(three, three, RequestLabel.digest(three, "node:1"));
         assertThat(RequestLabel.topology(labels.get(Labels.TOPOLOGY))).isEqualTo(three.topology());
+        assertThat(RequestLabel.digest(RequestLabel.asked(labels).orElseThrow(), "node:1"))
+                .isEqualTo(labels.get(Labels.REQUEST));
         assertThat(RequestLabel.digest(request("three-zones", "tuned"), "node:1"))
                 .isEqualTo(labels.get(Labels.REQUEST));
         assertThat(RequestLabel.digest(request("two-zones", "tuned"), "node:1"))

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -159,7 +160,20 @@ public final class DockerProvider implements Provider {
     }
 
     @Override
+    public TestbedRequest inherit(TestbedRequest request) {
+        return controlPlane(engine.containers(request.name()))
+                .flatMap(server -> RequestLabel.asked(server.getLabels()))
+                .map(request::inheriting)
+                .orElse(request);
+    }
+
+    @Override
     public Testbed up(TestbedRequest request, Progress progress) {
+        return up(request, progress, why -> {});
+    }
+
+    @Override
+    public Testbed up(TestbedRequest request, Progress progress, Consumer<String> beforeReplacing) {
         blueprint(request.provider()).helpers().run();
         var there = engine.containers(request.name());
         if (!there.isEmpty()) {
@@ -171,6 +185,7 @@ public final class DockerProvider implements Provider {
                 }
                 otherwise = Optional.of("it did not become healthy again");
             }
+            beforeReplacing.accept(otherwise.get());
             var step = progress.begin(
                     "removing the old testbed " + request.name() + ": " + otherwise.get(), Duration.ZERO);
             down(request.name());
@@ -219,7 +234,12 @@ public final class DockerProvider implements Provider {
                 .allMatch(container -> digest.equals(container.getLabels().get(Labels.REQUEST))
                         && DockerEngine.madeOf(blueprint.nodeImages(), container));
         if (!same) {
-            return Optional.of("it was created with a different topology, node timers or images");
+            return Optional.of(server.flatMap(node -> RequestLabel.asked(node.getLabels()))
+                    .map(asked -> asked.timers().name())
+                    .filter(timers -> !timers.equals(request.timers().name()))
+                    .map(timers -> "it has " + timers + " node timers, not "
+                            + request.timers().name() + " ones")
+                    .orElse("it was created with a different topology, node timers or images"));
         }
         var nodes = there.stream()
                 .map(container -> container.getLabels().get(Labels.NODE))
@@ -275,7 +295,7 @@ public final class DockerProvider implements Provider {
                     engine,
                     blueprint.distribution(),
                     materials,
-                    digest,
+                    RequestLabel.labels(placed, request, digest),
                     !fallback(request, progress)
                             .results()
                             .passed(materials.node().reference()),

@@ -8,7 +8,6 @@ import aeterna.chaos.cluster.docker.Identity;
 import aeterna.chaos.cluster.docker.KindNodes;
 import aeterna.chaos.cluster.docker.Labels;
 import aeterna.chaos.cluster.docker.NodeContainer;
-import aeterna.chaos.cluster.docker.RequestLabel;
 import aeterna.chaos.cluster.docker.SharedStorage;
 import aeterna.chaos.cluster.docker.VerifiedNodes;
 import aeterna.chaos.cluster.state.NodeStatus;
@@ -58,7 +57,7 @@ public final class NewTestbed {
     /**
      * The inputs for a new testbed.
      *
-     * @param digest the request's digest, which decides later reuse
+     * @param labels the labels of its containers, which decide later reuse
      * @param newImage whether the node image has yet to pass a self-test on this machine
      * @param freeDisk measures Docker's disk, in bytes
      */
@@ -66,7 +65,7 @@ public final class NewTestbed {
             DockerEngine engine,
             Distribution distribution,
             Blueprint.Materials materials,
-            String digest,
+            Map<String, String> labels,
             boolean newImage,
             KernelLimits kernelLimits,
             LongSupplier freeDisk,
@@ -243,7 +242,7 @@ public final class NewTestbed {
 
     private void start() {
         parts.kernelLimits().require(parts.materials().node(), progress);
-        var labels = RequestLabel.labels(request, parts.digest());
+        var labels = parts.labels();
         var addresses = createNetwork(labels);
         var distribution = parts.distribution();
         var container = new NodeContainer(
