@@ -70,6 +70,8 @@ true:
       Deployment/redis-follower: nothing is written, and Kubernetes adds 300 s
       Deployment/frontend: nothing is written, and Kubernetes adds 300 s
   ingress-nginx:
+    version-in-immutable-field:
+      Job/ingress-nginx-admission-create: it is no hook and has no TTL, so kubectl apply of a release with another image is rejected
     one-node:
       Deployment/ingress-nginx-controller: no affinity and no spread are written
     evicted-late:

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param allowances the findings that the authors allow
  * @param commands the shell commands in Markdown files
  * @param rendered for the name of each text that Helm or Kustomize rendered, its source file
+ * @param nextUpgrade what is known of the next upgrade of the objects
  * @param environments overlays that share a base: they never run together, so each is audited separately from all other objects
  */
 public record AuditInput(
@@ -30,6 +31,7 @@ public record AuditInput(
         List<Allowance> allowances,
         List<Command> commands,
         Map<String, String> rendered,
+        NextUpgrade nextUpgrade,
         List<AuditInput> environments) {
     public AuditInput {
         objects = List.copyOf(objects);
@@ -48,13 +50,37 @@ public record AuditInput(
         var gaps = Stream.concat(skipped.stream(), notExamined.stream()).toList();
         var errors = Stream.concat(problems.stream(), notRead.stream()).toList();
         return new AuditInput(
-                texts, objects, settings, chartValues, gaps, errors, allowances, commands, rendered, environments);
+                texts,
+                objects,
+                settings,
+                chartValues,
+                gaps,
+                errors,
+                allowances,
+                commands,
+                rendered,
+                nextUpgrade,
+                environments);
     }
 
     /** An input of objects that are already parsed and complete. */
     public static AuditInput of(List<Yaml> objects) {
+        return of(objects, new NextUpgrade());
+    }
+
+    static AuditInput of(List<Yaml> objects, NextUpgrade nextUpgrade) {
         var texts = (int) objects.stream().map(Yaml::file).distinct().count();
         return new AuditInput(
-                texts, objects, List.of(), Map.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), List.of());
+                texts,
+                objects,
+                List.of(),
+                Map.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                nextUpgrade,
+                List.of());
     }
 }

@@ -41,6 +41,16 @@ public final class Manifests extends ManifestModel {
         return new Manifests(AuditInput.of(objects), topology, false);
     }
 
+    /** The same, with what is known of their next upgrade. */
+    public static Manifests of(List<Yaml> objects, NextUpgrade nextUpgrade, Topology topology) {
+        return new Manifests(AuditInput.of(objects, nextUpgrade), topology, false);
+    }
+
+    /** What the next upgrade does to the objects. */
+    public NextUpgrade nextUpgrade() {
+        return input.nextUpgrade();
+    }
+
     /** Documents that are not objects, such as the values of a Helm chart. */
     public List<Yaml> settings() {
         return input.settings();

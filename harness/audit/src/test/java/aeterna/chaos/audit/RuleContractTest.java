@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * harness/audit/src/test/resources/audit/<id>/}: {@code bad.yaml}, with {@code # <- here} on each line to report,
  * and {@code good.yaml}, the
  * same mended. They run on three zones with two nodes each, unless a line says {@code # topology: two-zones}.
+ * A file such as {@code next-bad.yaml} is a second rendering of the same chart.
  */
 class RuleContractTest {
     private static final Path FILES = Path.of("harness/audit/src/test/resources/audit");
@@ -56,6 +57,10 @@ class RuleContractTest {
         var topology = TOPOLOGY.matcher(Files.readString(file));
         var input = InputReader.read(Path.of(""), List.of(file.toString()), InputStream.nullInputStream());
         assertThat(input.problems()).isEmpty();
+        var again = file.resolveSibling("next-" + file.getFileName());
+        if (Files.exists(again)) {
+            input.nextUpgrade().addRendering(input.objects(), Yaml.readAll(again));
+        }
         return new Audit(rules)
                 .of(new Manifests(
                         input,

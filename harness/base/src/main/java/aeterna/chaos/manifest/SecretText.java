@@ -16,6 +16,15 @@ public final class SecretText {
         return of(secret, StandardCharsets.ISO_8859_1);
     }
 
+    /** None if a value is not Base64. Placeholders are common in committed Secrets, and the API server reports them. */
+    public static Map<String, String> ifValid(Yaml secret) {
+        try {
+            return of(secret);
+        } catch (IllegalArgumentException notBase64) {
+            return Map.of();
+        }
+    }
+
     public static Map<String, String> of(Yaml secret, Charset charset) {
         var texts = new TreeMap<String, String>();
         secret.textsAt("data")

@@ -32,14 +32,18 @@ public record AuditRenderer(
 
     /** The output of {@code helm template} for a chart that is installed after the given objects. */
     String chart(InputChart chart, List<Yaml> earlier) {
+        var helm = helm(chart, earlier);
+        return chart.path().map(helm::render).orElseGet(() -> helm.render(remote.get(chart.name())));
+    }
+
+    HelmTemplate helm(InputChart chart, List<Yaml> earlier) {
         var name = name(chart);
-        var helm = new HelmTemplate(
+        return new HelmTemplate(
                 programs,
                 release.orElse(name.matches(RELEASE_NAME) ? name : "release"),
                 namespace,
                 HelmTemplate.values(values, set),
                 capabilities.after(earlier));
-        return chart.path().map(helm::render).orElseGet(() -> helm.render(remote.get(chart.name())));
     }
 
     /** One document for each key that {@code --set} gives a value. The value is left out, because it may be a password. */

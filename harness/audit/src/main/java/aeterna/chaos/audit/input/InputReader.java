@@ -3,6 +3,7 @@ package aeterna.chaos.audit.input;
 import aeterna.chaos.audit.Allowance;
 import aeterna.chaos.audit.AuditInput;
 import aeterna.chaos.audit.Command;
+import aeterna.chaos.audit.NextUpgrade;
 import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
@@ -61,6 +62,7 @@ public final class InputReader {
     private final Set<String> templates = new HashSet<>();
     private final Set<String> conflicting = new HashSet<>();
     private final Set<Path> released = new HashSet<>();
+    private final NextUpgrade nextUpgrade = new NextUpgrade();
     private Optional<String> sourceNamespace = Optional.empty();
     private int texts;
     private int definitions;
@@ -143,7 +145,17 @@ public final class InputReader {
 
     private AuditInput input() {
         return new AuditInput(
-                texts, objects, settings, chartValues, skipped, problems, allowances, commands, rendered, environments);
+                texts,
+                objects,
+                settings,
+                chartValues,
+                skipped,
+                problems,
+                allowances,
+                commands,
+                rendered,
+                nextUpgrade,
+                environments);
     }
 
     private void attempt(Runnable reading) {
@@ -207,6 +219,7 @@ public final class InputReader {
                 .orElse(chart.name());
         var output = new InputText(chart.name(), renderer.chart(chart, objects));
         var before = definitions;
+        var earlier = List.copyOf(objects);
         var source = whole;
         for (var document : new TextPart(output.lines(), 0).split().toList()) {
             // The templates of a packaged subchart are not files.
@@ -221,6 +234,12 @@ public final class InputReader {
         }
         countRendered(output, before);
         chartValues.put(renderer.name(chart), givenValues(files, renderer));
+        chart.path()
+                .ifPresent(path -> SecondRendering.addTo(
+                        nextUpgrade,
+                        objects.subList(earlier.size(), objects.size()),
+                        renderer.helm(chart, earlier),
+                        path));
     }
 
     private List<Yaml> givenValues(InputFiles files, AuditRenderer renderer) {

@@ -10,6 +10,7 @@ import aeterna.chaos.audit.kubernetes.controllers.AutoscalerRules;
 import aeterna.chaos.audit.kubernetes.controllers.JobRules;
 import aeterna.chaos.audit.kubernetes.controllers.RolloutRules;
 import aeterna.chaos.audit.kubernetes.controllers.SinglePodRules;
+import aeterna.chaos.audit.kubernetes.controllers.UpgradeRules;
 import aeterna.chaos.audit.kubernetes.disruption.BudgetLimitRules;
 import aeterna.chaos.audit.kubernetes.disruption.BudgetSelectorRules;
 import aeterna.chaos.audit.kubernetes.disruption.QuorumRules;
@@ -97,6 +98,8 @@ public final class KubernetesRules {
                 RolloutRules.ROLLOUT_PARTITION,
                 RolloutRules.PAUSED_DEPLOYMENT,
                 RolloutRules.NO_REVISION_HISTORY,
+                UpgradeRules.VERSION_IN_IMMUTABLE_FIELD,
+                UpgradeRules.PASSWORD_CHANGES,
                 // Replicas and autoscaling
                 SinglePodRules.SINGLE_REPLICA,
                 SinglePodRules.BARE_POD,

@@ -13,6 +13,7 @@ import aeterna.chaos.audit.stores.postgres.StandbyRules;
 import aeterna.chaos.audit.stores.postgres.WalRules;
 import aeterna.chaos.audit.stores.replication.CacheRules;
 import aeterna.chaos.audit.stores.replication.DataCopyRules;
+import aeterna.chaos.audit.stores.replication.DurabilityRules;
 import aeterna.chaos.audit.stores.replication.QdrantRules;
 import aeterna.chaos.audit.stores.replication.RecoveryRules;
 import aeterna.chaos.audit.stores.replication.StartupRules;
@@ -72,6 +73,7 @@ public final class StoreRules {
                 DataCopyRules.OPAL_WITHOUT_BROADCAST,
                 RecoveryRules.CLIENT_USES_POD_ADDRESS,
                 DataCopyRules.REPLICATED_TWICE,
+                DurabilityRules.UNSYNCED_WRITES,
                 AlertExpressionRules.ALERT_NEVER_FIRES,
                 AlertExpressionRules.ALERT_ON_QDRANT_PEER_COUNT,
                 AlertExpressionRules.ALERT_ON_GAUGE_RATE,

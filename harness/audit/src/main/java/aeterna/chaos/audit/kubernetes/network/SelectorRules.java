@@ -4,6 +4,7 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.audit.kubernetes.pods.ReleaseVersions;
 import aeterna.chaos.manifest.Backends;
 import aeterna.chaos.manifest.ContainerProbe;
 import aeterna.chaos.manifest.HelmHooks;
@@ -12,11 +13,11 @@ import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -139,20 +140,19 @@ public final class SelectorRules {
             "https://helm.sh/docs/chart_best_practices/pods/#podtemplates-should-declare-selectors",
             SelectorRules::versionInSelector);
 
-    private static final Pattern VERSION_LABEL = Pattern.compile("(?i)(.*/)?(chart|(app|chart)?[-_.]?version)");
-
-    /** A value such as {@code v1} names a variant that stays, as in Istio. */
-    private static final Pattern RELEASE = Pattern.compile("\\d++(\\.\\d++)++|\\b(?=\\d*+[a-f])[0-9a-f]{7,40}$");
-
     private static void versionInSelector(Manifests manifests, Findings findings) {
         for (var pods : manifests.podControllers()) {
             if (pods.kind().matches("Deployment|StatefulSet|DaemonSet") && manifests.isDeclared(pods.object())) {
-                pods.object().at("spec", "selector", "matchLabels").ifPresent(labels -> {
+                pods.object().at("spec", "selector").ifPresent(selector -> {
+                    var labels = new LinkedHashMap<>(selector.textsAt("matchLabels"));
+                    selector.listAt("matchExpressions")
+                            .forEach(term -> labels.put(
+                                    term.textAt("key").orElse(""), String.join(" ", term.textListAt("values"))));
                     var keys = versionKeys(labels, pods);
                     if (!keys.isEmpty()) {
                         findings.of(pods)
                                 .at(
-                                        labels.get(keys.get(0)),
+                                        selector.atOrSelf("matchLabels", keys.get(0)),
                                         pods.id(),
                                         "the selector has " + String.join(" and ", keys)
                                                 + ", which the next release cannot change");
@@ -166,7 +166,7 @@ public final class SelectorRules {
     private static void serviceSelectsVersion(Yaml service, Manifests manifests, Findings findings) {
         var selector = service.atOrSelf("spec", "selector");
         var behind = manifests.behind(service);
-        var keys = behind.isEmpty() ? List.<String>of() : versionKeys(selector, behind.get(0));
+        var keys = behind.isEmpty() ? List.<String>of() : versionKeys(selector.textsAt(), behind.get(0));
         var others = new HashMap<>(selector.textsAt());
         others.keySet().removeAll(keys);
         // With the pods of another version beside them, the label is the switch of a blue-green release.
@@ -184,13 +184,10 @@ public final class SelectorRules {
     }
 
     /** A workload that is named after its version is replaced by the next release, and never changed. */
-    private static List<String> versionKeys(Yaml labels, PodController pods) {
-        return labels.textsAt().entrySet().stream()
-                .filter(label -> VERSION_LABEL.matcher(label.getKey()).matches()
-                        && RELEASE.matcher(label.getValue())
-                                .results()
-                                .anyMatch(version ->
-                                        !pods.name().replace('-', '.').contains(version.group())))
+    private static List<String> versionKeys(Map<String, String> labels, PodController pods) {
+        return labels.entrySet().stream()
+                .filter(label -> ReleaseVersions.ofLabel(label.getKey(), label.getValue())
+                        .anyMatch(version -> !pods.name().replace('-', '.').contains(version)))
                 .map(Map.Entry::getKey)
                 .toList();
     }
