@@ -20,9 +20,9 @@ inputs:
   baseline:
     description: The baseline file of the gate, relative to the workspace.
   against:
-    description: A git revision, another stack file or another chart. The gate measures it too, and fails if the stack has become slower.
+    description: A git revision, another stack file or another chart. The gate upgrades it to the stack under load, rolls back, and fails if the stack has become slower.
   images:
-    description: Replacements for the stack's images, as NAME=REFERENCE, separated by white space.
+    description: Replacements for the stack's images, as NAME=REFERENCE, separated by white space. The stack file's build key builds the others.
   against-images:
     description: The same for the version that the input against names.
   budget:

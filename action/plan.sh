@@ -70,7 +70,7 @@ if [ -n "$INPUT_AGAINST" ]; then
 elif [ -n "$INPUT_BASELINE" ]; then
   arguments+=(--gate "--baseline=$INPUT_BASELINE")
 elif [ "$INPUT_GATE" = true ]; then
-  # The default baseline is the one in the action's own checkout, which was measured elsewhere.
+  # The harness would look for a default baseline in the action's own checkout, and not in the workspace.
   arguments+=(--gate --no-baseline)
 fi
 while read -r argument; do

@@ -1,5 +1,7 @@
 stack: hello
 deploy: {manifests: k8s}
+build:
+  hello: {context: .}
 clients:
   visitor: {http: "web:80/hello"}
 promises:

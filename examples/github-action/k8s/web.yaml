@@ -1,4 +1,4 @@
-# The workflow replaces the tag of the image with the commit.
+# The harness builds the image, as stack.yaml says.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -106,7 +106,6 @@ def main(arguments: set[str]) -> None:
             held(sound)
     finally:
         subprocess.run([HOME / "chaos", "down", f"--name={TESTBED}"])
-        subprocess.run(["docker", "image", "rm", f"hello:{defective.commit}", f"hello:{sound.commit}"], capture_output=True)
     shutil.rmtree(directory)
 
 

@@ -47,7 +47,6 @@ class ActionTest(unittest.TestCase):
         self.workflow = WorkflowRun(directory, directory / "checkout")
         shutil.copytree(HOME / "action", directory / "checkout/action")
         write_script(directory / "checkout/chaos", LAUNCHER)
-        write_script(directory / "tools/docker", 'printf "%s\\n" "$@" >"$RUNNER_TEMP/docker.arguments"')
         # Records its arguments and runs nothing.
         write_script(directory / "tools/sudo", 'printf "%s\\n" "$@" >"$RUNNER_TEMP/sudo-$2.arguments"\nexit "${SUDO:-0}"')
 
@@ -76,11 +75,6 @@ class ActionTest(unittest.TestCase):
             self.assertEqual("failed" in job.page.read_text(), code != 0)
             self.assertEqual(job.comment.read_text(), job.page.read_text())
             self.assertEqual(len(list(self.workflow.artifacts.glob(f"job{code}.attempt-1/*/history.jsonl"))), 1)
-
-    def test_the_example_deploys_the_image_of_its_commit(self) -> None:
-        job = self.job(0)
-        self.assertIn("hello:c0ffee", arguments(job, "docker"))
-        self.assertIn("image: hello:c0ffee\n", (job.workspace / "k8s/web.yaml").read_text())
 
     def test_inputs_stay_text(self) -> None:
         job = self.job(0, {"stack": "a $(b) 'c'", "select": "k[8]s *\n`d`", "arguments": "--e=f; g\n\n --h ", "trials": "2"})

@@ -15,12 +15,6 @@ jobs:
     steps:
       - uses: actions/checkout@v6
 
-      # The testbed loads the image from Docker. With the commit as its tag, a rerun of this job can resume the run.
-      - name: Build the image
-        run: |
-          docker build --tag "hello:$GITHUB_SHA" .
-          sed -i "s/image: hello:dev/image: hello:$GITHUB_SHA/" k8s/web.yaml
-
       - id: chaos
         uses: YOUR_ORG/aeterna-chaos/action@COMMIT
         with:
