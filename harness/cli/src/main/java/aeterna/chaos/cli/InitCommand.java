@@ -9,7 +9,6 @@ import aeterna.chaos.draft.DraftInputLimit;
 import aeterna.chaos.draft.SourceListDraft;
 import aeterna.chaos.draft.StackDraft;
 import aeterna.chaos.format.Shell;
-import aeterna.chaos.manifest.HelmTemplate;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
@@ -109,14 +108,6 @@ final class InitCommand implements Runnable {
         var text = sources.contains(STANDARD_STREAM)
                 ? fromInput().verifiedText(directory, schema(directory), cliContext.programs())
                 : fromFiles(directory, remote);
-        var secrets = HelmTemplate.secretsIn(set);
-        for (var argument : set) {
-            if (!secrets.of(argument).equals(argument)) {
-                var warning = "the stack file contains the value of --set " + secrets.of(argument) + " in plain text."
-                        + " If it is a credential, move it to a values file that you do not commit.";
-                cliContext.console().warn(warning);
-            }
-        }
         if (output.equals(STANDARD_STREAM)) {
             cliContext.out().print(text);
             return;

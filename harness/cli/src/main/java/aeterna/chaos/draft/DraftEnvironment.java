@@ -2,30 +2,26 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.manifest.ConfigReference;
+import aeterna.chaos.manifest.PlainCredentials;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
-import aeterna.chaos.manifest.ProductionObjects;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The settings of some workloads: their variables, traced to the Secrets and ConfigMaps that they come from, arguments and files. */
 final class DraftEnvironment {
     /** The name of a variable or a key that holds a password. */
     static final Pattern PASSWORD = Pattern.compile("(?i)(?!.*(EMPTY|RANDOM))(.*PASS(WORD)?(_SUPERUSER)?|(.*_)?AUTH)");
-
-    /** The password of Redis or RabbitMQ in an argument or a file, unless it is a reference. */
-    private static final Pattern CONFIGURED_PASSWORD =
-            Pattern.compile("(?:(?:^\\s*|--)requirepass\\s+|^\\s*default_pass\\s*=\\s*)[\"']?([^\\s\"'$`]++)(?![$`])");
 
     /** The value of a variable such as {@code USE_PASSWORD}. */
     private static final Pattern SWITCH_OR_FILE = Pattern.compile("(?i)true|false|yes|no|on|off|0|1|/.*/.*");
@@ -36,7 +32,7 @@ final class DraftEnvironment {
     private final Map<String, Variable> variables = new LinkedHashMap<>();
     private final Map<String, Variable> secretFiles = new LinkedHashMap<>();
     private final List<String> lines = new ArrayList<>();
-    private final Set<String> plainPasswords = new LinkedHashSet<>();
+    private final List<Variable> plain = new ArrayList<>();
 
     DraftEnvironment(ManifestIndex manifests, List<PodController> workloads) {
         this.manifests = manifests;
@@ -68,18 +64,22 @@ final class DraftEnvironment {
         return lines.stream().flatMap(line -> pattern.matcher(line).results());
     }
 
-    /** The passwords in the containers' own variables and arguments, and in ConfigMaps that they mount. */
-    Set<String> plainPasswords() {
-        return plainPasswords;
+    /** The commands, the mounted files without their comments, and the variables as {@code NAME=value}. */
+    String settings() {
+        var defined = variables.entrySet().stream()
+                .map(variable ->
+                        variable.getKey() + "=" + variable.getValue().text().orElse(""));
+        return Stream.concat(lines.stream(), defined).collect(Collectors.joining("\n"));
     }
 
-    /** A value that the manifests spell out, traced to a Secret that has the same value. The pods' own are preferred. */
+    /** A value that the manifests spell out, traced to a Secret with that value, preferably the pods' own, or else to its workload. */
     Variable literal(String text) {
         return Stream.concat(variables.values().stream(), secretFiles.values().stream())
                 .filter(variable ->
                         variable.secret().isPresent() && variable.text().equals(Optional.of(text)))
                 .findFirst()
                 .or(() -> manifests.holding(text))
+                .or(() -> inWorkload("requirepass", text))
                 .orElse(unstored(Optional.of(text)));
     }
 
@@ -89,13 +89,17 @@ final class DraftEnvironment {
 
     private void readPod(PodController workload) {
         var pod = workload.pod();
+        if (manifests.offersPlainCredentials() && workload.kind().matches(PlainCredentials.KINDS)) {
+            PlainCredentials.of(workload.object(), name -> manifests.data("ConfigMap", name))
+                    .forEach((name, text) -> plain.add(new Variable(
+                            Optional.empty(), Optional.empty(), Optional.of(workload.id()), name, Optional.of(text))));
+        }
         var texts = new ArrayList<String>();
         PodTemplates.allContainers(pod).forEach(container -> {
             read(container, workload);
             texts.add(String.join(" ", container.textListAt("command")) + " "
                     + String.join(" ", container.textListAt("args")));
         });
-        texts.forEach(this::addPlainPasswords);
         ConfigReference.in(pod)
                 .filter(reference -> !reference.field().endsWith("Ref"))
                 .forEach(volume -> manifests
@@ -106,8 +110,6 @@ final class DraftEnvironment {
                                 secretFiles.putIfAbsent(
                                         key.toUpperCase(Locale.ROOT).replaceAll("\\W", "_"),
                                         entry("Secret", volume.name().text(), key));
-                            } else {
-                                addPlainPasswords(text);
                             }
                         }));
         texts.stream()
@@ -116,19 +118,20 @@ final class DraftEnvironment {
                 .forEach(lines::add);
     }
 
-    private void addPlainPasswords(String text) {
-        text.lines()
-                .flatMap(line -> CONFIGURED_PASSWORD.matcher(line).results())
-                .forEach(found -> plainPasswords.add(found.group(1)));
+    /** The variable, or the origin of its value if it is a password in plain text. */
+    private Variable traced(String name, Variable variable) {
+        return variable.text()
+                .filter(text -> !variable.stored() && PASSWORD.matcher(name).matches())
+                .filter(text -> !SWITCH_OR_FILE.matcher(text).matches())
+                .flatMap(text -> manifests.holding(text).or(() -> inWorkload(name, text)))
+                .orElse(variable);
     }
 
-    /** The variable, or the Secret with its value if it is a password in plain text. */
-    private Variable traced(String name, Variable variable) {
-        var password = variable.text()
-                .filter(text -> !variable.stored() && PASSWORD.matcher(name).matches())
-                .filter(text -> !SWITCH_OR_FILE.matcher(text).matches());
-        password.ifPresent(plainPasswords::add);
-        return password.flatMap(manifests::holding).orElse(variable);
+    /** The plain setting that has this value, preferably the one with this name. */
+    private Optional<Variable> inWorkload(String name, String text) {
+        return plain.stream()
+                .filter(variable -> variable.text().equals(Optional.of(text)))
+                .min(Comparator.comparing(variable -> !variable.key().equals(name)));
     }
 
     private void read(Yaml container, PodController workload) {
@@ -156,12 +159,11 @@ final class DraftEnvironment {
             }
         });
         // A client needs a password even if the server accepts any.
-        if (Optional.ofNullable(own.get("POSTGRES_HOST_AUTH_METHOD"))
-                .flatMap(Variable::text)
-                .equals(Optional.of("trust"))) {
-            variables.computeIfAbsent(
-                    "POSTGRES_PASSWORD", name -> traced(name, unstored(Optional.of(ProductionObjects.TEST_VALUE))));
-        }
+        var method = "POSTGRES_HOST_AUTH_METHOD";
+        Optional.ofNullable(own.get(method))
+                .filter(variable -> variable.text().equals(Optional.of("trust")))
+                .flatMap(variable -> variable.stored() ? Optional.of(variable) : inWorkload(method, "trust"))
+                .ifPresent(any -> variables.putIfAbsent("POSTGRES_PASSWORD", any));
     }
 
     /** The Secret key behind a file, for variables such as {@code POSTGRES_PASSWORD_FILE}. */

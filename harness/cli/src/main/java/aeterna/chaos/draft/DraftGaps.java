@@ -40,12 +40,18 @@ record DraftGaps(
         var stores = manifests.objects().stream().filter(DataOwners::holdsData).toList();
         // Without a store, there is no data to check and nothing that a health path could hide.
         if (!stores.isEmpty() || usesOutsideHosts) {
-            if (clients.values().stream().noneMatch(DraftedClient::writes)) {
+            if (clients.values().stream().noneMatch(DraftedClient::checksData)) {
                 gaps.add(
                         "this draft checks no data. Lost writes go unnoticed until a client writes and is listed under noDataLoss.");
             }
             gaps.addAll(shallowClients());
         }
+        clients.forEach((name, client) -> {
+            if (client.reachesCache()) {
+                gaps.add("the data of the client " + name
+                        + ", because its store is configured as a cache that may lose writes.");
+            }
+        });
         if (clients.values().stream().allMatch(DraftedClient::pollsMetrics)) {
             gaps.add("the clients only read metrics, which may succeed while the pods do no work.");
         }

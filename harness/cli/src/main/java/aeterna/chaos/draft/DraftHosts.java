@@ -32,6 +32,14 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
 
     private static final Pattern STORE_URL = Pattern.compile(
             "\\b(postgres(ql)?|mysql|mariadb|sqlserver|mongodb|rediss?|amqps?|nats|smtps?|ldaps?)(\\+\\w+)?://.+");
+    /** Values that are addresses under any name. Other dotted words may be files, Java packages or versions. */
+    private static final Pattern ADDRESS = Pattern.compile("((https?|wss?|grpcs?|tcp|tls|s?ftps?)://.+"
+            + "|(([a-z][a-z0-9-]*+\\.)++[a-z]++|\\d++(\\.\\d++){3}):\\d{2,5}([,/].*)?"
+            + "|([a-z][a-z0-9-]*+\\.)++(com|net|org|io|cloud|internal))[\"',;\\s]*+");
+
+    /** Settings that name hosts that nothing connects to. */
+    private static final Pattern NO_DESTINATION = Pattern.compile("(?i)no_?proxy|xmlns|schema|cors|origin");
+
     private static final Pattern SETTING = Pattern.compile("[\\s\"-]*+([\\w.-]++)\"?\\s*[:=]\\s*[\"']?(.+)");
     private static final Pattern TURNED_OFF =
             Pattern.compile("(?i)[\\s\"-]*+([\\w.-]+[_.-])enabled?\"?\\s*[:=]\\s*[\"']?(false|no|off|0)[\"']?\\s*");
@@ -53,13 +61,19 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
                     .forEach(host -> users.putIfAbsent(host, object));
         }
         return users.entrySet().stream()
-                .map(
-                        use -> KubeObjects.title(use.getValue())
-                                + (use.getKey().equals(ProductionObjects.TEST_VALUE)
-                                        ? " reads a host from a test Secret. Deploy that server, and set its name under 'secrets'."
-                                        : " refers to the host " + use.getKey()
-                                                + ", which the manifests lack. No fault hits it, and test traffic may reach it."))
+                .map(use -> KubeObjects.title(use.getValue())
+                        + (use.getKey().equals(ProductionObjects.TEST_VALUE)
+                                ? " reads a host from a test Secret. Deploy that server, and set its name under 'secrets'."
+                                : " refers to the host " + use.getKey() + ", which the manifests lack. "
+                                        + remedy(use.getKey())))
                 .toList();
+    }
+
+    /** A name without a dot can only be that of a Service. */
+    private static String remedy(String host) {
+        return host.matches("[^.]*|.*\\.svc(\\..*)?")
+                ? "Add its Service to the manifests."
+                : "The testbed rejects connections to it. Deploy a stand-in, or list it under 'egress' if tests may reach it.";
     }
 
     /** The names of the Services that a workload's settings point to. */
@@ -117,11 +131,17 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
         var key = setting.matches() ? setting.group(1) : "";
         var url = STORE_URL.matcher(line);
         var isUrl = url.find();
-        if (OWN_KEY.matcher(key).find() || !(isUrl || ADDRESS_KEY.matcher(key).matches())) {
+        // An argument may be a bare URL, whose scheme looks like a key.
+        var value = line.strip().matches("\\w+://.*") || !setting.matches() ? line.strip() : setting.group(2);
+        var byForm = ADDRESS.matcher(value).matches()
+                && !NO_DESTINATION.matcher(key).find()
+                && !DraftEnvironment.PASSWORD.matcher(key).matches();
+        if (OWN_KEY.matcher(key).find()
+                || !(isUrl || byForm || ADDRESS_KEY.matcher(key).matches())) {
             return Stream.empty();
         }
         // A password may contain any separator, so everything up to the last @ goes first.
-        var authority = (isUrl ? url.group() : setting.group(2))
+        var authority = (isUrl ? url.group() : value)
                 .replaceFirst("(?i)[?;&\\s](user|password|pwd)\\w*=.*", "")
                 .replaceFirst("^.*@(tcp\\()?", "")
                 .replaceAll("(^|,)[\\w:+]+://", "$1")

@@ -25,9 +25,8 @@ import java.util.stream.Stream;
  * The objects that a draft omits because only production can serve them, and the test Secrets that replace some of them.
  *
  * @param secrets by {@code NAME} in the stack's namespace, and otherwise by {@code NAMESPACE/NAME}
- * @param logins the passwords that only clients read, by the name of their test Secret
  */
-record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> secrets, Map<String, String> logins) {
+record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> secrets) {
     private static final Pattern SERVING_TYPE =
             Pattern.compile("(?i)route|gateway|ingress|proxy|service|cluster\\.|instance|server");
     private static final Pattern SERVING_KEY =
@@ -138,11 +137,7 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
                             .ifPresent(entries -> usedKeys(reference)
                                     .forEach(key -> entries.putIfAbsent(key, ProductionObjects.TEST_VALUE))));
         }
-        return new DraftOmissions(omitted, secrets, Map.of());
-    }
-
-    DraftOmissions withLogins(Map<String, String> passwords) {
-        return new DraftOmissions(omitted, secrets, passwords);
+        return new DraftOmissions(omitted, secrets);
     }
 
     /** The texts in an object that may name a Secret. */
@@ -208,11 +203,9 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
 
     /** The objects that would be deployed. */
     List<Yaml> appliedTo(List<Yaml> objects, String namespace) {
-        var all = new TreeMap<>(secrets);
-        logins.forEach((name, password) -> all.put(name, Map.of("password", password)));
         return Stream.concat(
                         TestChanges.without(omitted, objects).stream(),
-                        all.entrySet().stream()
+                        secrets.entrySet().stream()
                                 .map(secret -> Yaml.parse(
                                         "secrets", TestChanges.secret(secret.getKey(), namespace, secret.getValue()))))
                 .toList();
@@ -225,15 +218,8 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
         }
         if (!secrets.isEmpty()) {
             lines.add("secrets:  # guessed: the keys that the manifests show, with test values");
-        } else if (!logins.isEmpty()) {
-            lines.add("secrets:");
         }
         secrets.forEach((name, entries) -> lines.add("  " + YamlText.of(name) + ": " + YamlText.of(entries)));
-        logins.forEach((name, password) ->
-                lines.add("  " + YamlText.of(name) + ": " + YamlText.of(Map.of("password", password))));
-        logins.keySet()
-                .forEach(name -> lines.add(StackDraft.CHECK + "the Secret '" + name
-                        + "' has a password from the manifests. If production uses it, do not commit this file."));
         return lines;
     }
 }

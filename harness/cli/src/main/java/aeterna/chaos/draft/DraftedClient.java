@@ -7,6 +7,7 @@ import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +19,13 @@ import java.util.stream.Collectors;
  */
 record DraftedClient(
         ClientDraft draft, List<Yaml> owners, Optional<DraftService> service, Optional<Entrance> entrance) {
+    private static final Pattern EVICTS = Pattern.compile("(?i)maxmemory.policy\\W+allkeys-|cache_mode(?!\\W+false)");
+
+    /** An empty argument leaves nothing between the option and the next one. */
+    private static final Pattern NO_SNAPSHOTS = Pattern.compile("(?m)(^\\h*|--)save\\h+(\"\"|''|--|$)");
+
+    private static final Pattern LOGS_WRITES = Pattern.compile("(?i)(appendonly|AOF_ENABLED)\\W+yes");
+
     /** An Ingress or an HTTPRoute, and the port of its controller. */
     record Entrance(Yaml route, DraftPort port) {}
 
@@ -59,6 +67,23 @@ record DraftedClient(
     boolean writes() {
         return draft.protocol()
                 .writes(Arguments.among(settings(), draft.protocol().keys()));
+    }
+
+    /** Whether it is listed under {@code noDataLoss}. */
+    boolean checksData() {
+        return writes() && !reachesCache();
+    }
+
+    /** Whether its store's settings show that it may lose writes: it evicts any key, or it saves nothing. */
+    boolean reachesCache() {
+        if (has(Feature.DURABLE) || !writes()) {
+            return false;
+        }
+        var settings = service.map(one -> one.environment().settings())
+                .orElseGet(() -> owners.stream().map(Yaml::scalarText).collect(Collectors.joining("\n")));
+        return EVICTS.matcher(settings).find()
+                || (NO_SNAPSHOTS.matcher(settings).find()
+                        && !LOGS_WRITES.matcher(settings).find());
     }
 
     /** A database whose login is unknown gets a TCP client. */

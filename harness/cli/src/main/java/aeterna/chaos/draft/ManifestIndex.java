@@ -27,12 +27,14 @@ final class ManifestIndex extends ManifestModel {
     private final Set<String> routed = new HashSet<>();
     private final Set<String> calledByApiServer = new HashSet<>();
     private final Map<String, DraftService> services = new LinkedHashMap<>();
-    private final Set<String> readSecrets = new HashSet<>();
+    private final boolean plainCredentials;
     private final boolean hasOperators;
     private Map<String, Variable> passwords;
 
-    private ManifestIndex(String namespace, List<Yaml> objects, List<ClientProtocol> protocols) {
+    private ManifestIndex(
+            String namespace, List<Yaml> objects, List<ClientProtocol> protocols, boolean plainCredentials) {
         super(objects);
+        this.plainCredentials = plainCredentials;
         this.protocols = protocols;
         this.namespace = namespace;
         byName = objects.stream().collect(Collectors.groupingBy(KubeObjects::name));
@@ -42,13 +44,19 @@ final class ManifestIndex extends ManifestModel {
 
     /** An index for each namespace. Objects that name none are in the stack's, which is always present. */
     static Map<String, ManifestIndex> byNamespace(List<Yaml> objects, String stack) {
+        return byNamespace(objects, stack, false);
+    }
+
+    /** @param onTestbed whether the harness deploys the objects, and so may read the credentials in their workloads */
+    static Map<String, ManifestIndex> byNamespace(List<Yaml> objects, String stack, boolean onTestbed) {
         var grouped = new LinkedHashMap<String, List<Yaml>>();
         grouped.put(stack, new ArrayList<>());
         objects.forEach(
                 object -> append(grouped, object.textAt("metadata", "namespace").orElse(stack), object));
         var protocols = ClientSection.protocols().all();
         var indexes = new LinkedHashMap<String, ManifestIndex>();
-        grouped.forEach((namespace, own) -> indexes.put(namespace, new ManifestIndex(namespace, own, protocols)));
+        grouped.forEach((namespace, own) -> indexes.put(
+                namespace, new ManifestIndex(namespace, own, protocols, onTestbed && namespace.equals(stack))));
         return indexes;
     }
 
@@ -58,7 +66,6 @@ final class ManifestIndex extends ManifestModel {
 
     private void add(Yaml object) {
         RouteRule.services(object).forEach(routed::add);
-        DraftOmissions.secretsReadBy(object).forEach(readSecrets::add);
         object.listAt("webhooks")
                 .forEach(hook -> hook.textAt("clientConfig", "service", "name").ifPresent(calledByApiServer::add));
         switch (KubeObjects.kind(object)) {
@@ -111,9 +118,9 @@ final class ManifestIndex extends ManifestModel {
         return Optional.ofNullable(certificates.get(secret));
     }
 
-    /** Whether a Secret of that name exists, or an object expects one. */
-    boolean isMentioned(String secret) {
-        return readSecrets.contains(secret) || object("Secret", secret).isPresent();
+    /** Whether a client can refer to the plain settings of these workloads. */
+    boolean offersPlainCredentials() {
+        return plainCredentials;
     }
 
     /** The first key of a Secret that is named like a password, and has this value. */
@@ -134,13 +141,8 @@ final class ManifestIndex extends ManifestModel {
 
     /** The entries of a Secret or a ConfigMap; none if the manifests lack it. */
     Map<String, String> data(String kind, String name) {
-        try {
-            return object(kind, name)
-                    .map(object -> kind.equals("Secret") ? SecretText.of(object) : object.textsAt("data"))
-                    .orElse(Map.of());
-        } catch (IllegalArgumentException notBase64) {
-            // Placeholders are common in committed Secrets. The API server reports them when the stack is deployed.
-            return Map.of();
-        }
+        return object(kind, name)
+                .map(object -> kind.equals("Secret") ? SecretText.ifValid(object) : object.textsAt("data"))
+                .orElse(Map.of());
     }
 }

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -57,6 +56,12 @@ public record SourceListDraft(
 
     /** The text of the file. */
     public String verifiedText(String schema, Programs programs, DraftContext context) {
+        return verifiedText(schema, programs, context, Optional.empty());
+    }
+
+    /** @param masked the result for the user's {@code --set} arguments, once {@link #set} has its test values */
+    private String verifiedText(
+            String schema, Programs programs, DraftContext context, Optional<DraftSetValues> masked) {
         var paths = sources.stream()
                 .filter(source -> !isChart(source) && !RemoteManifests.isUrl(source))
                 .map(Path::of)
@@ -82,6 +87,11 @@ public record SourceListDraft(
         }
         var objects = Stream.concat(platform.stream(), application.stream()).toList();
         DraftInputLimit.checkObjects(objects);
+        var setValues = masked.orElseGet(() -> DraftSetValues.of(set, objects));
+        if (!setValues.arguments().equals(set)) {
+            return new SourceListDraft(name, sources, remote, values, setValues.arguments(), directory)
+                    .verifiedText(schema, programs, context, Optional.of(setValues));
+        }
         var omitted = DraftOmissions.choose(new ManifestModel(objects));
         var namespace = StackDraft.namespaceOf(new CustomManifests(TestChanges.without(omitted, application)))
                 .orElse(name);
@@ -90,29 +100,30 @@ public record SourceListDraft(
                 .map(source -> source.step().namespace().orElse(name))
                 .collect(Collectors.toSet());
         var checks = new DraftReferences(objects, omissions, namespace).sentences(created);
-        Function<Map<String, String>, StackDraft> withLogins = logins -> {
-            var changes = omissions.withLogins(logins);
-            var deploy = new StringJoiner("\n", "\n", "");
-            entries.forEach(entry -> deploy.add("  - " + entry));
-            if (!inputs.variables().isEmpty()) {
-                deploy.add("# Check before running: the values under 'variables' are guessed.");
-            }
-            changes.lines().forEach(deploy::add);
-            checks.forEach(sentence -> deploy.add(StackDraft.CHECK + StringUtils.normalizeSpace(sentence)));
-            return new StackDraft(
-                    name,
-                    Optional.of(deploy.toString()),
-                    new CustomManifests(changes.appliedTo(application, namespace)),
-                    platform,
-                    context);
-        };
-        var logins = DraftLogins.in(ManifestIndex.byNamespace(omissions.appliedTo(application, namespace), namespace)
-                .get(namespace));
-        // A password is copied only if a client uses it.
-        if (!logins.isEmpty()) {
-            logins.keySet().retainAll(withLogins.apply(logins).secretsOfClients());
+        var deployed = new CustomManifests(omissions.appliedTo(application, namespace));
+        var deploy = new StringJoiner("\n", "\n", "");
+        entries.forEach(entry -> deploy.add("  - " + entry));
+        if (!inputs.variables().isEmpty()) {
+            deploy.add("# Check before running: the values under 'variables' are guessed.");
         }
-        return withLogins.apply(logins).verifiedText(directory, schema, programs) + skipped(rendered);
+        omissions.lines().forEach(deploy::add);
+        Stream.concat(setValues.sentences(), checks.stream())
+                .forEach(sentence -> deploy.add(StackDraft.CHECK + StringUtils.normalizeSpace(sentence)));
+        DraftUpgrade.comments(rendered, context.topology()).forEach(deploy::add);
+        new DraftBuilds(new RepositoryBuilds(repository(), programs), directory)
+                .lines(deployed)
+                .forEach(deploy::add);
+        return new StackDraft(name, Optional.of(deploy.toString()), deployed, platform, context)
+                        .verifiedText(directory, schema, programs)
+                + skipped(rendered);
+    }
+
+    /** The repository of the last local source. That of a remote chart's stack is the one of the stack file. */
+    private Path repository() {
+        var local = sources.stream()
+                .filter(source -> !remote.containsKey(source) && !RemoteManifests.isUrl(source))
+                .reduce((earlier, later) -> later);
+        return Checkout.around(local.map(Path::of).orElse(directory), directory).root();
     }
 
     private List<String> entries(Programs programs, GitOps.TestInputs inputs) {

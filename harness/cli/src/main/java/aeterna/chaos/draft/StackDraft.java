@@ -42,7 +42,7 @@ public record StackDraft(
         String name, Optional<String> deploy, CustomManifests manifests, List<Yaml> platform, DraftContext context) {
     static final String CHECK = "# Check before running: ";
     private static final String NOT_TESTED = "# Not tested: ";
-    private static final String GUESSED = "  # guessed: ";
+    static final String GUESSED = "  # guessed: ";
 
     /** Converts any text to a valid name for a stack, a client or a group with a leader. */
     public static String validName(String text) {
@@ -62,8 +62,8 @@ public record StackDraft(
     }
 
     /**
-     * The namespace that most Services and workloads name. Those of {@code kube-system} and of an ingress controller count only if there
-     * is nothing else.
+     * The namespace with a Service that most Services and workloads name. Those of {@code kube-system} and of an ingress controller
+     * count only if there is nothing else.
      */
     public static Optional<String> namespaceOf(CustomManifests manifests) {
         var namespaces = ManifestIndex.byNamespace(manifests.objects(), "");
@@ -85,6 +85,18 @@ public record StackDraft(
         addOns.add("kube-system");
         if (!addOns.containsAll(counts.keySet())) {
             counts.keySet().removeAll(addOns);
+        }
+        // Clients need a Service, however many workers another namespace has.
+        var served = counts.keySet().stream()
+                .filter(namespace -> namespaces.get(namespace).services().stream()
+                        .anyMatch(service -> !service.pods().isEmpty()))
+                .findAny();
+        if (served.isPresent()) {
+            counts.keySet()
+                    .removeIf(namespace -> namespaces.get(namespace).services().isEmpty()
+                            && new DraftOperators(namespaces.get(namespace))
+                                    .clients()
+                                    .isEmpty());
         }
         // Objects without a namespace are an application of their own if their Services select their pods.
         long unnamed = namespaces.get("").services().stream()
@@ -115,18 +127,11 @@ public record StackDraft(
         return text(true);
     }
 
-    /** The Secrets with the logins of the enabled clients. */
-    Set<String> secretsOfClients() {
-        return Yaml.parse("the generated file", text()).get("clients").children().stream()
-                .flatMap(client -> client.textAt("secret").stream())
-                .collect(Collectors.toSet());
-    }
-
     private String text(boolean withOperators) {
         var namespace = namespaceOf(manifests).orElse(name);
         var everything =
                 Stream.concat(platform.stream(), manifests.objects().stream()).toList();
-        var namespaces = ManifestIndex.byNamespace(everything, namespace);
+        var namespaces = ManifestIndex.byNamespace(everything, namespace, deploy.isPresent());
         var routes = new DraftRoutes(namespaces, namespace);
         var own = new HashSet<>(manifests.ofKind("Service"));
         var services = namespaces.values().stream()
@@ -227,7 +232,7 @@ public record StackDraft(
 
     private static Set<Yaml> written(Map<String, DraftedClient> clients) {
         return clients.values().stream()
-                .filter(DraftedClient::writes)
+                .filter(DraftedClient::checksData)
                 .flatMap(client -> client.owners().stream())
                 .collect(Collectors.toSet());
     }
@@ -258,7 +263,7 @@ public record StackDraft(
 
     private static List<String> promises(Map<String, DraftedClient> clients, DraftTimes times) {
         var writers = clients.keySet().stream()
-                .filter(client -> clients.get(client).writes())
+                .filter(client -> clients.get(client).checksData())
                 .toList();
         var limits = Map.of("recoveryTime", times.recoveryTime(), "redundancyTime", times.redundancyTime());
         var lines = new ArrayList<>(List.of("promises:"));

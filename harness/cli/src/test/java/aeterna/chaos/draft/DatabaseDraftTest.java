@@ -21,11 +21,11 @@ class DatabaseDraftTest {
         3306  | 3 | MARIADB_ROOT_PASSWORD MARIADB_GALERA_CLUSTER_NAME=g                 | mysql   | username: root
         3306  | 3 | MARIADB_ROOT_PASSWORD                                               | tcp     | replica
         3306  | 1 | MARIADB_ROOT_PASSWORD MARIADB_REPLICATION_MODE=slave                | tcp     | replica
-        3306  | 1 | MYSQL_ROOT_PASSWORD=literal                                         | tcp     | no Secret
+        3306  | 1 | MYSQL_ROOT_PASSWORD=literal                                         | mysql   | credentialsFrom
         27017 | 3 | TZ=UTC                                                              | mongodb | needs no login
         27017 | 3 | MONGO_INITDB_ROOT_USERNAME MONGO_INITDB_ROOT_PASSWORD               | mongodb | usernameKey: MONGO_INITDB
         27017 | 1 | MONGODB_USERNAME=app MONGODB_PASSWORD MONGODB_DATABASE=shop         | mongodb | authSource: shop
-        27017 | 1 | MONGODB_ROOT_PASSWORD=literal                                       | tcp     | no Secret
+        27017 | 1 | MONGODB_ROOT_PASSWORD=literal                                       | mongodb | credentialsFrom
         27017 | 3 | MONGODB_ROOT_PASSWORD MONGODB_SHARDING_MODE=shardsvr                | tcp     | do not connect
         """)
     void theClientFollowsFromTheImagesVariables(int port, int replicas, String variables, String protocol, String text)

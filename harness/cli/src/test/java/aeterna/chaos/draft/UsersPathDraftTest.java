@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,7 +111,57 @@ class UsersPathDraftTest {
                         pods("db", "db", container),
                         service("db", "{port: " + port + "}"),
                         "{apiVersion: v1, kind: ConfigMap, metadata: {name: files}, data: {conf: '" + file + "'}}"))
-                .contains(protocol + ": \"db:", "secrets:\n  db-login: ", "secret: db-login", "noDataLoss: [db]");
+                .contains(protocol + ": \"db:", "credentialsFrom: Deployment/db", "noDataLoss: [db]")
+                .doesNotContain("plain", "secrets:");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        args: [--save, "", --appendonly, "no"]                   |                              | false
+        args: [--save, ""]                                       |                              | false
+        args: [--maxmemory-policy, allkeys-lru]                  |                              | false
+        volumeMounts: [{name: files}]                            | maxmemory-policy allkeys-lfu | false
+        volumeMounts: [{name: files}]                            | save ""                      | false
+        args: [--appendonly, "yes"]                              | save ""                      | true
+        args: [--save, "60 1", --maxmemory-policy, volatile-lru] |                              | true
+        volumeMounts: [{name: files}]                            | # save ""                    | true
+        """)
+    void anEvidentCachePromisesNoDurability(String container, String file, boolean promised) throws IOException {
+        var text = draft(
+                pods("db", "db", container),
+                service("db", "{port: 6379}"),
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: files}, data: {conf: '" + file + "'}}");
+        assertThat(Yaml.parse("draft", text).has("promises", "noDataLoss")).isEqualTo(promised);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        API_BASE_URL_PAYMENTS | https://pay.example.com         | true
+        SLACK                 | https://pay.example.com/T0/abcd | true
+        LEDGER                | pay.example.com:8443            | true
+        LEDGER                | pay.example.com                 | true
+        ADMIN                 | ops@pay.example.com             | false
+        PUBLIC_URL            | https://pay.example.com         | false
+        NO_PROXY              | pay.example.com                 | false
+        DB_PASSWORD           | pay.example.com                 | false
+        MAIN_CLASS            | pay.example.app                 | false
+        """)
+    void aHostIsRecognisedByItsForm(String name, String value, boolean reported) throws IOException {
+        var text = draft(
+                pods("web", "web", "env: [{name: " + name + ", value: '" + value + "'}]"),
+                service("web", "{port: 80}"));
+        assertThat(text.contains("pay.example")).isEqualTo(reported);
+        assertThat(text).doesNotContain("abcd");
+    }
+
+    @Test
+    void theNamespaceWithTheServiceWinsOverOneWithMoreWorkers() throws IOException {
+        var workers = Stream.of("a", "b", "c")
+                .map(name -> pods(name, name, "image: w").replaceFirst("name: ", "namespace: workers, name: "));
+        var entry = Stream.of(pods("web", "web", "image: web"), service("web", "{port: 80}"))
+                .map(object -> object.replaceFirst("metadata: \\{", "metadata: {namespace: shop, "));
+        assertThat(draft(Stream.concat(workers, entry).toArray(String[]::new)))
+                .contains("\nnamespace: shop\n", "web:80");
     }
 
     @Test
@@ -120,7 +171,7 @@ class UsersPathDraftTest {
     }
 
     @Test
-    void aPasswordIsCopiedOnlyIfAClientNeedsTheCopy() throws IOException {
+    void aSecretWithTheSamePasswordIsPreferred() throws IOException {
         assertThat(draft(
                         pods("db", "db", "env: [{name: POSTGRES_PASSWORD, value: hunter2}]"),
                         service("db", "{port: 5432}"),

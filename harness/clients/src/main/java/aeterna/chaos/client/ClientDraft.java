@@ -88,6 +88,7 @@ public record ClientDraft(
     public ClientDraft withPassword(Variable password, boolean certain) {
         var draft = password.secret()
                 .map(name -> with("secret", name))
+                .or(() -> password.workload().map(name -> with(ClientKeys.CREDENTIALS_FROM.name(), name)))
                 .orElseGet(() -> with("configMap", password.configMap().orElseThrow()))
                 .guessedUnless(certain, "it holds the password");
         return password.key().equals("password") ? draft : draft.with("passwordKey", password.key());

@@ -3,12 +3,14 @@ package aeterna.chaos.client;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
+import aeterna.chaos.manifest.PlainCredentials;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The keys that several protocols take. */
 public final class ClientKeys {
@@ -24,6 +26,15 @@ public final class ClientKeys {
             "configMap",
             unquoted("[a-z0-9][a-z0-9.-]*", "the name of a ConfigMap", "Name one in the stack's namespace."),
             "The ConfigMap with the credentials, instead of `secret`. Only on a testbed.");
+    public static final Key<String> CREDENTIALS_FROM = Key.optional(
+            "credentialsFrom",
+            unquoted(
+                    "(" + PlainCredentials.KINDS + ")/[a-z0-9][a-z0-9.-]*",
+                    "a workload",
+                    "Name a Deployment, StatefulSet or DaemonSet in the stack's namespace, such as StatefulSet/db."),
+            "The workload with the credentials in plain text, as `KIND/NAME`, instead of `secret`."
+                    + " `passwordKey` names a variable, `requirepass` or `default_pass`. Only on a testbed.");
+
     public static final Key<String> USERNAME =
             Key.optional("username", ValueType.text(), "A fixed user name, if the Secret has none.");
     public static final Key<String> USERNAME_KEY = secretKey("usernameKey", "the user name", "username");
@@ -91,6 +102,20 @@ public final class ClientKeys {
     private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
     private ClientKeys() {}
+
+    /** The keys with which a client names the object that has its credentials. It can have only one of them. */
+    public static List<Key<String>> loginSources(Arguments client) {
+        return Stream.of(SECRET, CONFIG_MAP, CREDENTIALS_FROM)
+                .filter(client::has)
+                .toList();
+    }
+
+    /** Rejects keys that have no effect without credentials. */
+    public static void requireLogin(Arguments client, Key<?>... keys) {
+        if (loginSources(client).isEmpty()) {
+            requireWith(client, SECRET, keys);
+        }
+    }
 
     /** Rejects keys that have no effect without another. */
     public static void requireWith(Arguments arguments, Key<?> required, Key<?>... keys) {

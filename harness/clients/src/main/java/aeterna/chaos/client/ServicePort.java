@@ -79,18 +79,32 @@ public interface ServicePort {
      *
      * @param secret the Secret that holds it, if any
      * @param configMap the ConfigMap that holds it, if any
-     * @param key its key in that Secret or ConfigMap
+     * @param workload the workload that has it as a password in plain text, as {@code KIND/NAME}
+     * @param key its key in that Secret or ConfigMap, or its name in that workload
      * @param text its value, if the manifests contain it
      */
-    record Variable(Optional<String> secret, Optional<String> configMap, String key, Optional<String> text) {
-        /** Whether a client can refer to it, because a Secret or a ConfigMap holds it. */
+    record Variable(
+            Optional<String> secret,
+            Optional<String> configMap,
+            Optional<String> workload,
+            String key,
+            Optional<String> text) {
+        /** A variable that a client cannot refer to through its workload. */
+        public Variable(Optional<String> secret, Optional<String> configMap, String key, Optional<String> text) {
+            this(secret, configMap, Optional.empty(), key, text);
+        }
+
+        /** Whether a client can refer to it, because a Secret, a ConfigMap or a workload holds it. */
         public boolean stored() {
-            return secret.isPresent() || configMap.isPresent();
+            return secret.isPresent() || configMap.isPresent() || workload.isPresent();
         }
 
         /** Whether one object holds both variables. */
         public boolean storedWith(Variable other) {
-            return stored() && secret.equals(other.secret) && configMap.equals(other.configMap);
+            return stored()
+                    && secret.equals(other.secret)
+                    && configMap.equals(other.configMap)
+                    && workload.equals(other.workload);
         }
     }
 }

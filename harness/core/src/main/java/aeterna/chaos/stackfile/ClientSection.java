@@ -51,6 +51,7 @@ public final class ClientSection {
     private static final List<Key<?>> CREDENTIALS = List.of(
             ClientKeys.SECRET,
             ClientKeys.CONFIG_MAP,
+            ClientKeys.CREDENTIALS_FROM,
             ClientKeys.USERNAME,
             ClientKeys.USERNAME_KEY,
             ClientKeys.PASSWORD_KEY);
@@ -199,14 +200,17 @@ public final class ClientSection {
     }
 
     private static void validateCredentials(Arguments client, ClientProtocol protocol, Optional<Arguments> tls) {
-        if (client.has(ClientKeys.SECRET) && client.has(ClientKeys.CONFIG_MAP)) {
-            throw client.problem(ClientKeys.CONFIG_MAP, "both 'secret' and 'configMap' are set", "Keep one of them.");
+        var sources = ClientKeys.loginSources(client);
+        if (sources.size() > 1) {
+            throw client.problem(
+                    sources.get(1),
+                    "both '" + sources.get(0) + "' and '" + sources.get(1) + "' are set",
+                    "Keep one of them.");
         }
-        var source = client.has(ClientKeys.CONFIG_MAP) ? ClientKeys.CONFIG_MAP : ClientKeys.SECRET;
-        ClientKeys.requireWith(client, source, ClientKeys.USERNAME_KEY, ClientKeys.PASSWORD_KEY);
+        ClientKeys.requireLogin(client, ClientKeys.USERNAME_KEY, ClientKeys.PASSWORD_KEY);
         if (protocol.authentication() != Authentication.REQUIRED
                 || tls.filter(settings -> settings.has(ClientKeys.CERTIFICATE)).isEmpty()) {
-            ClientKeys.requireWith(client, source, ClientKeys.USERNAME);
+            ClientKeys.requireLogin(client, ClientKeys.USERNAME);
         }
         if (client.has(ClientKeys.USERNAME) && client.has(ClientKeys.USERNAME_KEY)) {
             throw client.problem(

@@ -78,7 +78,8 @@ public final class HttpPlanKeys {
 
     /** The requests without anything from Secrets. Throws a {@link Problem} for those that cannot work. */
     static HttpPlan plan(String path, Arguments client) {
-        var steps = new HttpStepKeys("/" + path, client.has(ClientKeys.SECRET) || client.has(ClientKeys.CONFIG_MAP));
+        var steps =
+                new HttpStepKeys("/" + path, !ClientKeys.loginSources(client).isEmpty());
         var keyForms = client.has(WRITE) ? KEY_FORMS : List.<Placeholder>of();
         var login = steps.read(client, LOGIN, KEY_FORMS);
         var headers = new HashMap<String, String>();

@@ -126,7 +126,8 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
     CustomEndpoint endpoint(EndpointSpec client, Timekeeper clock) {
         var transport = HttpTransport.of(client, client.get(HTTP2));
         var keys = new ArrayList<>(keys());
-        keys.addAll(List.of(ClientKeys.SECRET, ClientKeys.CONFIG_MAP, ClientKeys.EXPIRY, ClientHeader.HEADERS));
+        keys.addAll(List.of(ClientKeys.SECRET, ClientKeys.CONFIG_MAP, ClientKeys.CREDENTIALS_FROM));
+        keys.addAll(List.of(ClientKeys.EXPIRY, ClientHeader.HEADERS));
         return new TemplateEndpoint(
                 client.name(),
                 transport.url(client.address()),

@@ -19,11 +19,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.apache.commons.lang3.StringUtils;
 
 /** Completes a client's settings with the values in its Secrets. Errors name Secrets and keys, and never quote values. */
 public final class ClientSecrets {
     private final BiFunction<String, String, Map<String, String>> secrets;
-    private final Function<String, Map<String, String>> configMaps;
+    private final Function<String, Map<String, String>> plainValues;
     private final String namespace;
     private final ClientSpec client;
 
@@ -38,14 +39,14 @@ public final class ClientSecrets {
         this(secrets, name -> Map.of(), namespace, client);
     }
 
-    /** @param configMaps the data of a ConfigMap in the stack's namespace; empty if it does not exist */
+    /** @param plainValues those of a ConfigMap or a workload in the stack's namespace, by {@code KIND/NAME}; empty if it does not exist */
     ClientSecrets(
             BiFunction<String, String, Map<String, String>> secrets,
-            Function<String, Map<String, String>> configMaps,
+            Function<String, Map<String, String>> plainValues,
             String namespace,
             ClientSpec client) {
         this.secrets = secrets;
-        this.configMaps = configMaps;
+        this.plainValues = plainValues;
         this.namespace = namespace;
         this.client = client;
     }
@@ -150,7 +151,10 @@ public final class ClientSecrets {
         var authentication = client.protocol().authentication();
         var fixed = keys.find(ClientKeys.USERNAME);
         var secret = client.secret();
-        var configured = keys.find(ClientKeys.CONFIG_MAP).map(configMaps);
+        var owner = keys.find(ClientKeys.CONFIG_MAP)
+                .map(name -> "ConfigMap/" + name)
+                .or(() -> keys.find(ClientKeys.CREDENTIALS_FROM));
+        var configured = owner.map(plainValues);
         if (secret.isEmpty() && configured.isEmpty()) {
             if (fixed.isEmpty() && authentication == Authentication.REQUIRED) {
                 throw client.problem(
@@ -166,8 +170,13 @@ public final class ClientSecrets {
                         .orElseGet(() -> data(secret.orElseThrow()))
                         .containsKey(keys.get(ClientKeys.USERNAME_KEY));
         Function<Key<String>, String> entry = key -> configured
-                .map(data ->
-                        entry(data, "ConfigMap", keys.get(ClientKeys.CONFIG_MAP), keys, ClientKeys.CONFIG_MAP, key))
+                .map(data -> entry(
+                        data,
+                        StringUtils.substringBefore(owner.get(), "/"),
+                        name(owner.get()),
+                        keys,
+                        ClientKeys.loginSources(keys).get(0),
+                        key))
                 .orElseGet(() -> value(keys, ClientKeys.SECRET, key));
         return Optional.of(new Credentials(
                 fixed.orElseGet(() -> named ? entry.apply(ClientKeys.USERNAME_KEY) : ""),

@@ -77,9 +77,10 @@ public final class PodClients implements ClientPlacement {
                         "Copy it to the stack's namespace.");
             }
         }
-        if (client.arguments().has(ClientKeys.CONFIG_MAP)) {
+        if (client.secret().isEmpty()
+                && !ClientKeys.loginSources(client.arguments()).isEmpty()) {
             throw client.problem(
-                    "in an existing cluster, the harness does not read ConfigMaps",
+                    "in an existing cluster, the harness does not read credentials from ConfigMaps or workloads",
                     "Copy the credentials to a Secret, and use 'secret'.");
         }
         client.otherNamespace().ifPresent(other -> {

@@ -3,6 +3,7 @@ package aeterna.chaos.custom.connect;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.format.Shell;
+import aeterna.chaos.manifest.PlainCredentials;
 import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.yaml.Yaml;
@@ -42,7 +43,7 @@ public record StackObjects(Cluster cluster, String namespace, String kubectl) {
     }
 
     EndpointSpec endpoint(ClientSpec client, String address) {
-        return new ClientSecrets(this::secret, this::configMap, namespace, client).endpoint(address);
+        return new ClientSecrets(this::secret, this::plainValues, namespace, client).endpoint(address);
     }
 
     private Map<String, String> secret(String where, String name) {
@@ -50,6 +51,15 @@ public record StackObjects(Cluster cluster, String namespace, String kubectl) {
         cluster.manifest("v1", "Secret", where, name).ifPresent(found -> data.putAll(found.textsAt("data")));
         data.replaceAll((key, value) -> new String(Base64.getDecoder().decode(value), StandardCharsets.UTF_8));
         return data;
+    }
+
+    private Map<String, String> plainValues(String object) {
+        var parts = object.split("/", 2);
+        return parts[0].equals("ConfigMap")
+                ? configMap(parts[1])
+                : cluster.manifest("apps/v1", parts[0], namespace, parts[1])
+                        .map(workload -> PlainCredentials.of(workload, this::configMap))
+                        .orElse(Map.of());
     }
 
     private Map<String, String> configMap(String name) {

@@ -165,7 +165,8 @@ class ClientRoutingTest {
         redis: "cart.edge:6379"        | cannot write to a Service in another namespace
         tcp: "cart.edge:6379", send: x | cannot write to a Service in another namespace
         http: "web.edge:http"          | cannot look up the port
-            redis: "a:1", configMap: login | does not read ConfigMaps
+        redis: "a:1", configMap: login | does not read credentials
+        redis: "a:1", credentialsFrom: Deployment/a | does not read credentials
         https: web, tls: {ca: edge/ca} | does not read the Secret edge/ca
         """)
     void anExistingClusterRefusesWhatItsOwnerHasNotAllowed(String client, String error) {

@@ -134,6 +134,23 @@ class ClientSecretsTest {
                 .containsExactly("login", "ca-245678bcdf", "edge/api-245678bcdf");
     }
 
+    @ParameterizedTest
+    @CsvSource({"PASS, first", "requirepass, second", "default_pass, third"})
+    void credentialsMayComeFromAWorkload(String key, String password) {
+        cluster.objects.put("ConfigMap/files", "data: {conf: \"# default_pass = no\\ndefault_pass = third\"}");
+        cluster.objects.put("StatefulSet/db", """
+            spec: {template: {spec: {volumes: [{configMap: {name: files}}],
+              containers: [{env: [{name: PASS, value: first}], args: [--requirepass, second]}]}}}
+            """);
+        var client = "postgres: 'db:5432/shop', credentialsFrom: StatefulSet/db, username: shop, passwordKey: ";
+
+        assertThat(spec(client + key, 1).credentials()).contains(new Credentials("shop", password));
+        assertThatThrownBy(() -> spec(client + "OTHER", 1))
+                .hasMessageContainingAll("StatefulSet 'db'", "PASS")
+                .hasMessageNotContaining(password);
+        assertThatThrownBy(() -> client(client + key + ", secret: login")).hasMessageContaining("both");
+    }
+
     @Test
     void credentialsMayComeFromAConfigMap() {
         cluster.objects.put("ConfigMap/login", "data: {USER: shop, password: example}");

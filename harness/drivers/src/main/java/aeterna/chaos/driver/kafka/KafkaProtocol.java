@@ -112,9 +112,7 @@ public record KafkaProtocol() implements ClientProtocol {
         if (client.find(IDEMPOTENCE).orElse(false) && !client.get(ACKS).equals("all")) {
             throw client.problem(IDEMPOTENCE, "idempotence requires acks: all", "Remove 'idempotence' or 'acks'.");
         }
-        if (!client.has(ClientKeys.CONFIG_MAP)) {
-            ClientKeys.requireWith(client, ClientKeys.SECRET, SASL);
-        }
+        ClientKeys.requireLogin(client, SASL);
     }
 
     @Override

@@ -124,9 +124,7 @@ public record MongoProtocol() implements ClientProtocol {
             throw client.problem(
                     JOURNAL, "'journal' alone could replace the server's default write concern", "Add 'writeConcern'.");
         }
-        if (!client.has(ClientKeys.CONFIG_MAP)) {
-            ClientKeys.requireWith(client, ClientKeys.SECRET, AUTH_SOURCE);
-        }
+        ClientKeys.requireLogin(client, AUTH_SOURCE);
         if (client.get(DIRECT_CONNECTION) && client.has(READ_PREFERENCE)) {
             throw client.problem(
                     READ_PREFERENCE, "'readPreference' has no effect with 'directConnection'", "Remove one of them.");
