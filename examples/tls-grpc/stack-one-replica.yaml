@@ -1,7 +1,7 @@
 # The same stack with a planted defect: killing a pod of either workload is BROKEN (recoveryTime).
 stack: tls-grpc
 deploy:
-  - run: sh create-secrets.sh
+  - {run: sh create-secrets.sh, once: true}
   - manifests: services.yaml
   - manifests: workloads-one-replica.yaml
 clients:

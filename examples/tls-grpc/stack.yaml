@@ -1,6 +1,6 @@
 stack: tls-grpc
 deploy:
-  - run: sh create-secrets.sh
+  - {run: sh create-secrets.sh, once: true}
   - manifests: services.yaml
   - manifests: workloads.yaml
 clients:

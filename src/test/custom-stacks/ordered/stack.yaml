@@ -3,6 +3,7 @@ stack: ordered
 deploy:
   - {manifests: ../../../../examples/website/website.yaml, namespace: ordered-backend}
   - run: ../../../../chaos kubectl create configmap greeting --from-literal=text=hello -n "$CHAOS_NAMESPACE"
+    once: true
   - hooks.yaml
   - ../../../../examples/website/website.yaml
 clients:

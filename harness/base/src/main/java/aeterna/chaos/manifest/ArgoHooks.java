@@ -3,7 +3,6 @@ package aeterna.chaos.manifest;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +12,22 @@ import java.util.stream.Stream;
 public final class ArgoHooks {
     private static final List<String> PHASES = List.of("PreSync", "Sync", "PostSync");
 
+    /** A position in a synchronization. */
+    public record SyncStage(int phase, int wave) implements Comparable<SyncStage> {
+        /** After every wave, and before the PostSync hooks. */
+        public static final SyncStage AFTER_WAVES = new SyncStage(PHASES.indexOf("Sync"), Integer.MAX_VALUE);
+
+        @Override
+        public int compareTo(SyncStage other) {
+            return phase == other.phase ? Integer.compare(wave, other.wave) : Integer.compare(phase, other.phase);
+        }
+    }
+
     private ArgoHooks() {}
+
+    public static SyncStage stage(Yaml object) {
+        return new SyncStage(phase(object).orElse(0), wave(object));
+    }
 
     public static boolean isHook(Yaml object) {
         return annotation(object, "hook").isPresent();
@@ -44,10 +58,9 @@ public final class ArgoHooks {
 
     /** The objects by phase and wave. Each group must be healthy before the next one is applied. */
     public static List<List<Yaml>> stages(List<Yaml> objects) {
-        var stages = new TreeMap<Yaml, List<Yaml>>(
-                Comparator.comparing((Yaml object) -> phase(object).orElse(0)).thenComparing(ArgoHooks::wave));
-        objects.forEach(object ->
-                stages.computeIfAbsent(object, first -> new ArrayList<>()).add(object));
+        var stages = new TreeMap<SyncStage, List<Yaml>>();
+        objects.forEach(object -> stages.computeIfAbsent(stage(object), first -> new ArrayList<>())
+                .add(object));
         return List.copyOf(stages.values());
     }
 

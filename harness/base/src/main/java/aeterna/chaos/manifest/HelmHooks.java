@@ -66,10 +66,18 @@ public final class HelmHooks {
                 .orElse(0L);
     }
 
-    private static List<String> words(Yaml object, String annotation) {
+    /** The comma-separated values of an annotation. */
+    public static List<String> words(Yaml object, String annotation) {
         return object.textAt("metadata", "annotations", annotation).stream()
                 .flatMap(text -> Stream.of(text.split(",", -1)))
                 .map(String::strip)
                 .toList();
+    }
+
+    /** The object as a tool sees it that knows no hooks. */
+    public static Yaml asOrdinary(Yaml object) {
+        return isAnyHook(object)
+                ? object.patched(Yaml.parse("hook", "helm.sh/hook: null").under("metadata", "annotations"))
+                : object;
     }
 }

@@ -34,6 +34,7 @@ record DeploySection(Path directory) {
             "root",
             "variables",
             "run",
+            "once",
             "repo",
             "version",
             "plainHttp",
@@ -101,6 +102,9 @@ record DeploySection(Path directory) {
                     "apiVersions",
                     "wait");
         }
+        if (!action.equals("run")) {
+            reject(entry, "applies only to a command", "once");
+        }
         var timeout = entry.find("timeout").map(StackFile::duration);
         var waitFor = entry.find("waitFor").map(DeploySection::conditions).orElse(Map.of());
         if (action.equals("gitops")) {
@@ -120,7 +124,8 @@ record DeploySection(Path directory) {
             if (!command.isText() || command.text().isBlank()) {
                 throw command.problem("'run' must be a shell command", "Write it as one string: run: ./seed.sh.");
             }
-            return List.of(new CommandStep(command, directory, timeout));
+            return List.of(
+                    new CommandStep(command, directory, entry.find("once").map(ValueType.flag()::read), timeout));
         }
         var places = entry.list(action);
         if (places.isEmpty()) {

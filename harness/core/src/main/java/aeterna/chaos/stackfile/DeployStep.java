@@ -62,6 +62,11 @@ public sealed interface DeployStep {
             Optional<Duration> timeout)
             implements DeployStep {}
 
-    /** A shell command, the text of {@code place}, that runs on this machine in the given directory. */
-    record CommandStep(Yaml place, Path directory, Optional<Duration> timeout) implements DeployStep {}
+    /**
+     * A shell command, the text of {@code place}, that runs on this machine in the given directory.
+     *
+     * @param once whether it sets the stack up, as opposed to running for each release; empty if the stack file does not say
+     */
+    record CommandStep(Yaml place, Path directory, Optional<Boolean> once, Optional<Duration> timeout)
+            implements DeployStep {}
 }

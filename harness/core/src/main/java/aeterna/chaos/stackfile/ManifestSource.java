@@ -43,13 +43,20 @@ public record ManifestSource(
      * @param earlier the objects that are deployed before it
      */
     public List<Yaml> objects(Programs programs, String name, String namespace, List<Yaml> earlier) {
+        return withAllHooks(programs, name, namespace, earlier).stream()
+                .filter(HelmHooks::isInstalled)
+                .toList();
+    }
+
+    /** The same with the hooks that an installation does not run. */
+    public List<Yaml> withAllHooks(Programs programs, String name, String namespace, List<Yaml> earlier) {
         var objects = kind == SourceFormat.MANIFESTS
                 ? ManifestFiles.in(path).objects()
                 : KubeObjects.flatten(place.parseGenerated(rendered(programs, name, namespace, earlier, List.of())))
                         .stream()
-                        .filter(object -> !object.isEmpty() && HelmHooks.isInstalled(object))
+                        .filter(object -> !object.isEmpty())
                         .toList();
-        if (objects.isEmpty()) {
+        if (objects.stream().noneMatch(HelmHooks::isInstalled)) {
             throw place.problem(
                     remote.map(RemoteChart::toString).orElse(path.toString()) + " contains no Kubernetes manifests",
                     "Specify a file or directory of manifests, a Helm chart or a kustomization.");
@@ -74,6 +81,11 @@ public record ManifestSource(
     /** The objects of a chart, by the file that has them. */
     public Map<String, List<Yaml>> byFile(Programs programs, String name, String namespace, List<Yaml> earlier) {
         return HelmTemplate.byFile(rendered(programs, name, namespace, earlier, List.of()));
+    }
+
+    /** The same chart with other options. */
+    public ManifestSource withOptions(List<String> others) {
+        return new ManifestSource(kind, path, values, set, remote, apiVersions, others, place);
     }
 
     /** How messages name a file of this chart. */

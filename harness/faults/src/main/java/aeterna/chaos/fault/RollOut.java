@@ -3,6 +3,7 @@ package aeterna.chaos.fault;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -40,10 +41,20 @@ public final class RollOut extends TargetedFault implements OneShotFault {
     @Override
     @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
-        var one = TargetResolver.pods(testbed, target, random).get(0);
+        var one = onePod(testbed, random);
         if (Set.of("StatefulSet", "DaemonSet").contains(one.controllerKind())) {
             requireRollingUpdate(testbed, one);
-        } else if (!one.controllerKind().equals("Deployment")) {
+        }
+        return restartOf(one, testbed);
+    }
+
+    PodStatus onePod(Testbed testbed, RandomGenerator random) {
+        return TargetResolver.pods(testbed, target, random).get(0);
+    }
+
+    /** Gives the workload of that pod a new revision. */
+    static PreparedFault restartOf(PodStatus one, Testbed testbed) {
+        if (!ObjectId.WORKLOAD_KINDS.contains(one.controllerKind())) {
             throw new Problem(
                     one.id() + " does not belong to a Deployment, StatefulSet or DaemonSet",
                     "Target the pods of a Deployment, StatefulSet or DaemonSet.");

@@ -14,6 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class FakeObjects implements ClusterObjects {
     public final Map<ObjectId, ObjectNode> all = new LinkedHashMap<>();
     public Consumer<ObjectId> beforeWrite = id -> {};
+    public Consumer<ObjectId> beforeDelete = id -> {};
     private int version;
 
     @Override
@@ -44,6 +45,9 @@ public final class FakeObjects implements ClusterObjects {
 
     @Override
     public void delete(ObjectId id) {
+        if (all.containsKey(id)) {
+            beforeDelete.accept(id);
+        }
         all.remove(id);
     }
 }

@@ -129,7 +129,7 @@ record ArgoSource(Checkout checkout, Yaml application, Yaml source) {
                     parameter.isTrue("forceString") || parameter.isTrue("forcestring")));
         }
         var release = source.textAt("helm", "releaseName").orElse(KubeObjects.name(application));
-        return Optional.of(new NamedChart(path(), remote, release, values, options, false));
+        return Optional.of(new NamedChart(path(), remote, release, values, options));
     }
 
     /** A file is relative to the chart, unless it starts with a slash or with the {@code $ref} of another source. */

@@ -9,17 +9,19 @@ import java.util.List;
 final class ControllerFields {
     /** By parent: the fields that are followed, and after the bar those that change no installed object. */
     private static final Yaml ACCEPTED = Yaml.parse("fields", """
-        HelmRelease: chart chartRef dependsOn install releaseName targetNamespace values valuesFrom
+        HelmRelease: chart chartRef dependsOn install releaseName targetNamespace upgrade values valuesFrom
           | driftDetection healthCheckExprs interval kubeConfig maxHistory persistentClient postRenderStrategy rollback
-          serviceAccountName storageNamespace suspend test timeout uninstall upgrade waitStrategy
+          serviceAccountName storageNamespace suspend test timeout uninstall waitStrategy
         chart: spec | metadata
         spec: chart ignoreMissingValuesFiles sourceRef valuesFiles version | interval reconcileStrategy verify
         install: crds disableHooks disableOpenAPIValidation disableSchemaValidation disableWait skipCRDs
           | createNamespace disableTakeOwnership disableWaitForJobs remediation replace serverSideApply strategy timeout
+        upgrade: chartNameChangeStrategy crds disableHooks disableOpenAPIValidation disableSchemaValidation disableTakeOwnership
+          disableWait disableWaitForJobs force preserveValues | cleanupOnFail remediation serverSideApply strategy timeout
         valuesFrom: kind literal name optional targetPath valuesKey
-        Kustomization: buildMetadata commonMetadata components dependsOn ignoreMissingComponents images namePrefix nameSuffix
-          patches path postBuild targetNamespace | decryption deletionPolicy force healthCheckExprs healthChecks ignore interval
-          kubeConfig prune retryInterval serviceAccountName sourceRef suspend timeout validation wait
+        Kustomization: buildMetadata commonMetadata components deletionPolicy dependsOn force ignoreMissingComponents images
+          namePrefix nameSuffix patches path postBuild prune targetNamespace | decryption healthCheckExprs healthChecks ignore interval
+          kubeConfig retryInterval serviceAccountName sourceRef suspend timeout validation wait
         postBuild: substitute substituteFrom substituteStrategy
         Application: destination source sources syncPolicy | ignoreDifferences info project revisionHistoryLimit
         source: &source chart directory helm kustomize path ref repoURL targetRevision | name tagPrefix
@@ -30,10 +32,10 @@ final class ControllerFields {
         kustomize: apiVersions commonAnnotations commonLabels components ignoreMissingComponents images
           kubeVersion namePrefix nameSuffix namespace patches replicas
           | forceCommonAnnotations forceCommonLabels version
-        syncPolicy: managedNamespaceMetadata | automated retry syncOptions
-        HelmChart: chart plainHTTP repo set targetNamespace values valuesContent version | authPassCredentials
-          authSecret backOffLimit bootstrap createNamespace dockerRegistrySecret driver failurePolicy forceConflicts helmVersion
-          insecureSkipTLSVerify jobImage podSecurityContext repoCA repoCAConfigMap securityContext serverSide takeOwnership timeout
+        syncPolicy: automated managedNamespaceMetadata syncOptions | retry
+        HelmChart: chart forceConflicts plainHTTP repo set takeOwnership targetNamespace values valuesContent version | authPassCredentials
+          authSecret backOffLimit bootstrap createNamespace dockerRegistrySecret driver failurePolicy helmVersion
+          insecureSkipTLSVerify jobImage podSecurityContext repoCA repoCAConfigMap securityContext serverSide timeout
         """);
 
     private ControllerFields() {}

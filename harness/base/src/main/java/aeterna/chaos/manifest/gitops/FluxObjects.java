@@ -29,11 +29,10 @@ import okio.ByteString;
  */
 record FluxObjects(Checkout checkout, List<Yaml> seen, GitOps.TestInputs inputs) {
     private static final int LONGEST_RELEASE = 53;
-    private static final Map<String, String> INSTALL_FLAGS = Map.of(
+    private static final Map<String, String> RENDER_FLAGS = Map.of(
             "disableHooks", "--no-hooks",
             "disableOpenAPIValidation", "--disable-openapi-validation",
-            "disableSchemaValidation", "--skip-schema-validation",
-            "skipCRDs", "--skip-crds");
+            "disableSchemaValidation", "--skip-schema-validation");
 
     NamedChart chart(Yaml release) {
         var referred = release.at("spec", "chartRef").map(reference -> source(release, reference));
@@ -44,18 +43,30 @@ record FluxObjects(Checkout checkout, List<Yaml> seen, GitOps.TestInputs inputs)
                 ? checkout.root()
                 : checkout.resolve(release, spec.get("chart").text());
         var values = new ArrayList<>(valuesFiles(release, spec, remote.isPresent(), path));
-        var options = NamedChart.flags(release.atOrSelf("spec", "install"), INSTALL_FLAGS);
-        if (release.is("Skip", "spec", "install", "crds")) {
+        var options = NamedChart.flags(release.atOrSelf("spec", "install"), RENDER_FLAGS);
+        if (release.is("Skip", "spec", "install", "crds") || release.isTrue("spec", "install", "skipCRDs")) {
             options.add("--skip-crds");
         }
-        addValues(release, values, options);
+        var upgrade = release.atOrSelf("spec", "upgrade");
+        var upgradeOptions = NamedChart.flags(upgrade, RENDER_FLAGS);
+        var set = new ArrayList<String>();
+        addValues(release, values, set);
+        options.addAll(set);
+        upgradeOptions.addAll(set);
         var prefix = release.textAt("spec", "targetNamespace").map(namespace -> namespace + "-");
         var name = release.textAt("spec", "releaseName").orElse(prefix.orElse("") + KubeObjects.name(release));
         if (name.length() > LONGEST_RELEASE) {
             name = "%.40s-%.12s"
                     .formatted(name, ByteString.encodeUtf8(name).sha256().hex());
         }
-        return new NamedChart(path, remote, name, values, options, !release.isTrue("spec", "install", "disableWait"));
+        return new NamedChart(
+                path,
+                remote,
+                name,
+                values,
+                options,
+                !release.isTrue("spec", "install", "disableWait"),
+                UpgradeSettings.ofFlux(upgrade, upgradeOptions));
     }
 
     /** In Flux, these replace the chart's own values. Helm can only add to them, and only from local files. */

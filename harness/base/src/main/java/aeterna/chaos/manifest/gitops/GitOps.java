@@ -2,6 +2,7 @@ package aeterna.chaos.manifest.gitops;
 
 import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.ChartCapabilities;
+import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.SourceFormat;
@@ -9,7 +10,9 @@ import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,6 +42,9 @@ public final class GitOps {
     private final Set<String> followed = new HashSet<>();
     private final List<GitOpsPart.NamedChart> charts = new ArrayList<>();
     private final List<GitOpsPart> parts = new ArrayList<>();
+    /** The objects that are being followed, the outermost first. */
+    private final Deque<Yaml> ancestors = new ArrayDeque<>();
+
     private Predicate<Yaml> omitted = any -> false;
 
     /**
@@ -78,6 +84,10 @@ public final class GitOps {
         return KubeObjects.type(object).equals(KUSTOMIZATION);
     }
 
+    static boolean isApplication(Yaml object) {
+        return KubeObjects.type(object).equals(APPLICATION);
+    }
+
     private static boolean isFlux(Yaml object) {
         return KubeObjects.group(object).endsWith(".toolkit.fluxcd.io");
     }
@@ -115,7 +125,11 @@ public final class GitOps {
 
     /** The parts of the checkout's start, in the order of their deployment. */
     public List<GitOpsPart> parts(Yaml place) {
-        add(place, Optional.empty(), underParent(start(place), checkout.start(), place), false);
+        var objects = start(place);
+        if (objects.stream().anyMatch(GitOps::isFlux)) {
+            checkout.parentOf(checkout.start()).ifPresent(ancestors::addLast);
+        }
+        add(place, Optional.empty(), underParent(objects, checkout.start(), place), false);
         endStage();
         return parts;
     }
@@ -184,13 +198,17 @@ public final class GitOps {
             var children = stages.get(i).stream().filter(owners::contains).toList();
             if (!plain.isEmpty()) {
                 parts.add(new GitOpsPart(
-                        place, namespace, plain, Optional.empty(), awaited && children.isEmpty(), false));
+                        place, namespace, plain, Optional.empty(), rules(), awaited && children.isEmpty(), false));
             }
             children.forEach(owner -> follow(owner, namespace, owners, awaited));
             if (i < stages.size() - 1) {
                 endStage();
             }
         }
+    }
+
+    private SyncRules rules() {
+        return new SyncRules(List.copyOf(ancestors));
     }
 
     private void endStage() {
@@ -227,6 +245,7 @@ public final class GitOps {
         var target = owner.textAt("spec", "targetNamespace")
                 .or(() -> owner.textAt("spec", "destination", "namespace"))
                 .filter(text -> !text.isEmpty());
+        ancestors.addLast(owner);
         switch (KubeObjects.type(owner)) {
             case RELEASE, K3S_CHART ->
                 parts.add(new GitOpsPart(
@@ -234,12 +253,14 @@ public final class GitOps {
                         target.or(() -> owner.textAt("metadata", "namespace")).or(() -> inherited),
                         List.of(),
                         Optional.of(isFlux(owner) ? flux.chart(owner) : K3sChart.of(owner, flux)),
+                        rules(),
                         awaited,
                         false));
             case KUSTOMIZATION -> {
                 var path = checkout.resolve(owner, owner.textAt("spec", "path").orElse("."));
                 if (wanted.test(path)) {
-                    add(place, target, postBuild(owner, kustomize(place).edited(path, owner.get("spec"))), awaited);
+                    var built = postBuild(owner, kustomize(place).edited(path, owner.get("spec")));
+                    add(place, target, built.stream().map(HelmHooks::asOrdinary).toList(), awaited);
                 }
             }
             case APPLICATION -> add(place, target, application(owner, target.orElse("default"), place), awaited);
@@ -248,6 +269,7 @@ public final class GitOps {
                         KubeObjects.title(owner) + " needs its controller",
                         "Specify the directory that it deploys, or the output of `argocd appset generate -o yaml`.");
         }
+        ancestors.removeLast();
     }
 
     /** Argo CD applies a rendered chart like any other manifests. Of two objects with one name, it takes the last. */

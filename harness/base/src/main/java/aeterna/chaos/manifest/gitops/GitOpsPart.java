@@ -8,6 +8,7 @@ import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  *
  * @param place the name of the object that asks for it
  * @param namespace that of the objects that name none
+ * @param rules how its controller updates and deletes it
  * @param awaited whether it must be ready before the next part starts
  * @param last whether it ends a wave or its source, after which every part so far must be ready
  */
@@ -28,11 +30,12 @@ public record GitOpsPart(
         Optional<String> namespace,
         List<Yaml> objects,
         Optional<NamedChart> chart,
+        SyncRules rules,
         boolean awaited,
         boolean last) {
 
     GitOpsPart asLast() {
-        return new GitOpsPart(place, namespace, objects, chart, true, true);
+        return new GitOpsPart(place, namespace, objects, chart, rules, true, true);
     }
 
     /**
@@ -41,6 +44,7 @@ public record GitOpsPart(
      * @param path its directory, unless it is remote
      * @param options further options of Helm
      * @param waits whether its hooks wait for its workloads
+     * @param upgrade what replaces those options in an upgrade
      */
     public record NamedChart(
             Path path,
@@ -48,7 +52,23 @@ public record GitOpsPart(
             String release,
             List<Path> values,
             List<String> options,
-            boolean waits) {
+            boolean waits,
+            UpgradeSettings upgrade) {
+
+        /** A chart whose upgrade has no settings of its own. */
+        NamedChart(Path path, Optional<RemoteChart> remote, String release, List<Path> values, List<String> options) {
+            this(path, remote, release, values, options, false, UpgradeSettings.plain(options, List.of()));
+        }
+
+        /** The name in the chart's metadata. */
+        public String name() {
+            var metadata = path.resolve("Chart.yaml");
+            return remote.map(RemoteChart::name)
+                    .orElseGet(() -> Files.isRegularFile(metadata)
+                            ? Yaml.read(metadata).get("name").text()
+                            : release);
+        }
+
         static List<String> set(String key, String value, boolean asString) {
             return List.of(asString ? "--set-string" : "--set", key + "=" + value);
         }

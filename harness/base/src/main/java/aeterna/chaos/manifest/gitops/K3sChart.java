@@ -38,6 +38,15 @@ final class K3sChart {
         var version = spec.textAt("version").filter(text -> !text.isEmpty());
         var remote = new RemoteChart(location.text(), spec.textAt("repo"), version, spec.isTrue("plainHTTP"));
         var files = values.stream().map(Checkout::valuesFile).toList();
-        return new NamedChart(objects.checkout().root(), Optional.of(remote), name, files, options, false);
+        var flags = NamedChart.flags(
+                spec, Map.of("takeOwnership", "--take-ownership", "forceConflicts", "--force-conflicts"));
+        return new NamedChart(
+                objects.checkout().root(),
+                Optional.of(remote),
+                name,
+                files,
+                options,
+                false,
+                UpgradeSettings.plain(options, flags));
     }
 }

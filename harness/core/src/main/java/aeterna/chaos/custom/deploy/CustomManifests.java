@@ -284,19 +284,20 @@ public record CustomManifests(
         return names("Service");
     }
 
-    /** The hooks that only {@code helm upgrade} and {@code helm rollback} run. */
+    /** The Helm hooks that an upgrade or a rollback runs, in charts and in rendered manifests. */
     public CustomManifests upgradeHooks() {
         var sources = RenderedSource.among(steps);
         return new CustomManifests(sources.stream()
-                .filter(RenderedSource::isChart)
-                .flatMap(source -> source
-                        .chart()
-                        .upgraded(
-                                source.programs(),
-                                source.release(),
-                                source.releaseNamespace(),
-                                source.earlierAmong(sources))
-                        .stream())
+                .flatMap(source -> source.isChart()
+                        ? source
+                                .upgradeChart()
+                                .upgraded(
+                                        source.programs(),
+                                        source.release(),
+                                        source.releaseNamespace(),
+                                        source.earlierAmong(sources))
+                                .stream()
+                        : source.upgradeHooks().stream())
                 .filter(HelmHooks::isAnyHook)
                 .toList());
     }

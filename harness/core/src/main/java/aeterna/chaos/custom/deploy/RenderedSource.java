@@ -9,6 +9,8 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.manifest.gitops.GitOpsPart;
+import aeterna.chaos.manifest.gitops.SyncRules;
+import aeterna.chaos.manifest.gitops.UpgradeSettings;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeployStep.ApplyStep;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
@@ -29,6 +32,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  * @param release the name of a chart's release
  * @param namespace the stack's namespace
  * @param objects in source order; those that belong in a namespace other than the stack's name it
+ * @param laterHooks the Helm hooks of rendered manifests that only an upgrade or a rollback runs
  * @param ordered false if the objects are applied all at once; Jobs and hooks are then ordinary objects
  * @param patches the fix that the objects already have. Helm renders a chart again, so it needs them too
  */
@@ -38,6 +42,7 @@ public record RenderedSource(
         String release,
         String namespace,
         List<Yaml> objects,
+        List<Yaml> laterHooks,
         boolean ordered,
         ManifestPatches patches,
         TestChanges changes)
@@ -46,7 +51,22 @@ public record RenderedSource(
 
     RenderedSource(
             ApplyStep step, Programs programs, String release, String namespace, List<Yaml> objects, boolean ordered) {
-        this(step, programs, release, namespace, objects, ordered, ManifestPatches.NONE, TestChanges.NONE);
+        this(
+                step,
+                programs,
+                release,
+                namespace,
+                objects.stream().filter(HelmHooks::isInstalled).toList(),
+                step.isChart()
+                        ? List.of()
+                        : objects.stream().filter(RenderedSource::isLaterHook).toList(),
+                ordered,
+                ManifestPatches.NONE,
+                TestChanges.NONE);
+    }
+
+    private static boolean isLaterHook(Yaml object) {
+        return !HelmHooks.isInstalled(object) && HelmHooks.isUpgraded(object);
     }
 
     /**
@@ -63,12 +83,12 @@ public record RenderedSource(
             List<RenderedSource> earlier) {
         var objects = step
                 .source()
-                .map(source -> source.objects(
+                .map(source -> source.withAllHooks(
                         programs, step.release().orElse(stack), step.namespace().orElse(namespace), objectsOf(earlier)))
                 .or(() -> step.part().map(GitOpsPart::objects))
                 .orElseGet(() -> downloaded(step.place(), remote))
                 .stream()
-                .filter(HelmHooks::isInstalled)
+                .filter(object -> HelmHooks.isInstalled(object) || isLaterHook(object))
                 .filter(object -> step.isChart() || ArgoHooks.isSynced(object))
                 .map(RenderedSource::identified)
                 .map(object -> step.namespace()
@@ -84,19 +104,36 @@ public record RenderedSource(
         var placed = others.stream()
                 .map(object -> KubeObjects.inNamespace(object, releaseNamespace()))
                 .toList();
-        return new RenderedSource(step, programs, release, namespace, placed, ordered, patches, changes);
+        return new RenderedSource(step, programs, release, namespace, placed, laterHooks, ordered, patches, changes);
     }
 
     /** The same source with a fix. */
     RenderedSource patched(ManifestPatches fix) {
         return new RenderedSource(
-                step, programs, release, namespace, fix.appliedTo(objects, releaseNamespace()), ordered, fix, changes);
+                step,
+                programs,
+                release,
+                namespace,
+                fix.appliedTo(objects, releaseNamespace()),
+                laterHooks,
+                ordered,
+                fix,
+                changes);
     }
 
     /** The same source without the objects that the stack file omits. */
     RenderedSource changed(TestChanges by) {
         var kept = TestChanges.without(by.omitted(), objects);
-        return new RenderedSource(step, programs, release, namespace, kept, ordered, patches, by);
+        return new RenderedSource(
+                step,
+                programs,
+                release,
+                namespace,
+                kept,
+                TestChanges.without(by.omitted(), laterHooks),
+                ordered,
+                patches,
+                by);
     }
 
     /** GitOps controllers deploy side by side, so a part's pods may need a later part. An operator must still come first. */
@@ -199,7 +236,7 @@ public record RenderedSource(
         return switch (KubeObjects.kind(object)) {
             case "Job" ->
                 object.textAt("apiVersion").orElse("").startsWith("batch/") && !object.isTrue("spec", "suspend");
-            case "Pod" -> HelmHooks.isHook(object) || ArgoHooks.isHook(object);
+            case "Pod" -> HelmHooks.isAnyHook(object) || ArgoHooks.isHook(object);
             default -> false;
         };
     }
@@ -229,6 +266,32 @@ public record RenderedSource(
 
     List<Yaml> hooks(String event) {
         return ordered ? HelmHooks.of(event, inInstallOrder()) : List.of();
+    }
+
+    /** The hooks of rendered manifests that an upgrade or a rollback may run. */
+    List<Yaml> upgradeHooks() {
+        return Stream.concat(objects.stream(), laterHooks.stream())
+                .filter(object -> HelmHooks.isAnyHook(object)
+                        && HelmHooks.isUpgraded(object)
+                        && !KubeObjects.isDefinition(object))
+                .map(RenderedSource::identified)
+                .toList();
+    }
+
+    SyncRules rules() {
+        return step.part().map(GitOpsPart::rules).orElse(SyncRules.NONE);
+    }
+
+    /** The settings of the controller that upgrades this chart; empty if the user runs Helm. */
+    Optional<UpgradeSettings> controllerUpgrade() {
+        return step.part().flatMap(GitOpsPart::chart).map(GitOpsPart.NamedChart::upgrade);
+    }
+
+    /** The chart with the options of an upgrade. */
+    ManifestSource upgradeChart() {
+        return controllerUpgrade()
+                .map(upgrade -> chart().withOptions(upgrade.options()))
+                .orElseGet(this::chart);
     }
 
     /** What is applied between the pre-install and the post-install hooks. */

@@ -26,6 +26,10 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
     private static final Pattern ON_EXISTING_OBJECTS =
             Pattern.compile("kubectl( +(-n|--namespace)[ =][^\\s;&|`(]+)? +(exec|cp|wait|rollout) [^\\n;&|`(]*");
 
+    private static final Pattern LOADS_DATA = Pattern.compile(
+            "(?i)(?<![a-z])(insert\\s+into|copy\\s.+\\sfrom|pg_restore|mongorestore|mongoimport|loaddata|seeds?|fixtures?|dump)(?![a-z])");
+    private static final Pattern MIGRATES = Pattern.compile("(?i)migrat|alter\\s+table");
+
     /** The fingerprint is taken now, because the command may change the files that it names. */
     static SetupCommand of(CommandStep step, Programs programs) {
         var command = step.place().text();
@@ -48,6 +52,12 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
     /** Whether the cluster may get objects that the manifests do not show. */
     boolean mayCreateObjects() {
         return !ON_EXISTING_OBJECTS.matcher(place().text().strip()).matches();
+    }
+
+    /** Whether its text suggests seed data and no migration. */
+    boolean seemsToLoadData() {
+        return LOADS_DATA.matcher(place().text()).find()
+                && !MIGRATES.matcher(place().text()).find();
     }
 
     /** @param output receives each line that the command prints */

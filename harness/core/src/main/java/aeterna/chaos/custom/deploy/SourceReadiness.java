@@ -42,7 +42,7 @@ record SourceReadiness(Cluster cluster, RenderedSource source) {
         var named = source.step().waitFor().get(KubeObjects.id(object));
         var id = source.id(object);
         if (named != null && named.is("Running") && id.kind().matches("Deployment|StatefulSet")) {
-            return rollout(id, Optional.of(0));
+            return rollout(id, leastReady(object));
         }
         if (named != null) {
             return named.text().equals("none")
@@ -54,11 +54,7 @@ record SourceReadiness(Cluster cluster, RenderedSource source) {
             return live(object, found -> condition(found, READY, required));
         }
         return switch (id.kind()) {
-            case "Deployment", "StatefulSet" ->
-                rollout(
-                        id,
-                        Optional.ofNullable(source.changes().leastReady().get(id.name()))
-                                .filter(any -> id.namespace().equals(source.namespace())));
+            case "Deployment", "StatefulSet" -> rollout(id, leastReady(object));
             case "DaemonSet" -> live(object, SourceReadiness::daemonSet);
             case "Pod" ->
                 live(
@@ -67,6 +63,18 @@ record SourceReadiness(Cluster cluster, RenderedSource source) {
             case "APIService" -> live(object, found -> condition(found, "Available", true));
             default -> RenderedSource.WEBHOOKS.contains(id.kind()) ? live(object, this::webhooks) : Optional.empty();
         };
+    }
+
+    /** How many pods of a workload must be Ready while the others run; empty if all must be. */
+    Optional<Integer> leastReady(Yaml workload) {
+        var named = source.step().waitFor().get(KubeObjects.id(workload));
+        if (named != null && (named.is("Running") || named.is("none"))) {
+            return Optional.of(0);
+        }
+        var id = source.id(workload);
+        return id.namespace().equals(source.namespace())
+                ? Optional.ofNullable(source.changes().leastReady().get(id.name()))
+                : Optional.empty();
     }
 
     private Optional<String> live(Yaml object, Function<Yaml, Optional<String>> pending) {

@@ -37,13 +37,14 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
 
     CustomManifests render(DeploySpec deploy) {
         if (!deploy.ordered() && deploy.steps().get(0) instanceof ApplyStep only) {
-            var objects = only.source().orElseThrow().objects(programs, stack, namespace, List.of());
+            var read = only.source().orElseThrow().withAllHooks(programs, stack, namespace, List.of());
+            var source = new RenderedSource(only, programs, stack, namespace, read, false);
+            var objects = source.objects();
             var all = new CustomManifests(objects);
             // Only an ordered installation waits for workloads in other namespaces, and for Argo CD's waves.
             if (all.in(namespace).controllers().containsAll(all.controllers())
                     && ArgoHooks.stages(objects).size() == 1) {
-                return CustomManifests.ofSteps(
-                        List.of(new RenderedSource(only, programs, stack, namespace, objects, false)));
+                return CustomManifests.ofSteps(List.of(source));
             }
         }
         return render(deploy.steps(), deploy.changes());

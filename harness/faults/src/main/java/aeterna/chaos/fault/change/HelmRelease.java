@@ -31,6 +31,11 @@ public record HelmRelease(
     /** An entry of the release's history. */
     public record Revision(int number, boolean deployed) {}
 
+    /** The same release, with or without {@code --wait}. */
+    public HelmRelease waiting(boolean wanted) {
+        return new HelmRelease(programs, testbed, name, namespace, timeout, wanted);
+    }
+
     /** Empty if there is no such release. */
     public Optional<Revision> latest() {
         var history = programs.capture(helm("history", name, "--max", "1", "--output", "json"));
@@ -62,7 +67,7 @@ public record HelmRelease(
     public void install(HelmChart chart) {
         withChart(
                 changing("upgrade", name, "--install", "--reset-values")
-                        .and(waiting(true))
+                        .and(waitOption(true))
                         .and(supported("upgrade", "--take-ownership", "--force-conflicts")),
                 chart);
     }
@@ -71,14 +76,22 @@ public record HelmRelease(
     void upgrade(HelmChart chart, String description) {
         withChart(
                 changing("upgrade", name, "--description", description, "--reset-values")
-                        .and(waiting(true)),
+                        .and(waitOption(true)),
                 chart);
+    }
+
+    /** Those options of {@code helm upgrade} that this Helm has. Like Flux, it ignores {@code --force} with server-side apply. */
+    public List<String> upgradeFlags(List<String> wanted) {
+        var serverSide = !supported("upgrade", "--force-conflicts").isEmpty();
+        return supported("upgrade", wanted.toArray(String[]::new)).stream()
+                .filter(flag -> !serverSide || !flag.equals("--force"))
+                .toList();
     }
 
     /** Applies the stored objects of a revision, which renders nothing. */
     public void rollBack(int revision, boolean hooks) {
         run(changing("rollback", name, "" + revision, "--no-hooks=" + !hooks)
-                .and(waiting(hooks))
+                .and(waitOption(hooks))
                 .and(supported("rollback", "--force-conflicts")));
     }
 
@@ -87,13 +100,15 @@ public record HelmRelease(
         run(changing("uninstall", name, "--no-hooks", "--wait"));
     }
 
-    private List<String> waiting(boolean hooks) {
+    private List<String> waitOption(boolean hooks) {
         return waits && hooks ? List.of("--wait") : List.of();
     }
 
     private List<String> supported(String command, String... options) {
         var help = run(Invocation.of("helm", command, "--help"));
-        return Stream.of(options).filter(help::contains).toList();
+        return Stream.of(options)
+                .filter(option -> help.contains(StringUtils.substringBefore(option, "=")))
+                .toList();
     }
 
     private void withChart(Invocation command, HelmChart chart) {

@@ -1,17 +1,11 @@
 package aeterna.chaos.fault.change;
 
 import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.ObjectId;
-import aeterna.chaos.cluster.Refusal;
 import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.manifest.HelmHooks;
-import aeterna.chaos.manifest.KubernetesFields;
-import aeterna.chaos.manifest.ManifestJson;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,41 +43,11 @@ public record ReleaseChange(Cluster cluster, ChangeSource source, Duration timeo
 
         for (var entry : source.objects().entrySet()) {
             var id = entry.getKey();
-            update(keepingChecksum(id, entry.getValue()));
+            new ObjectUpdate(cluster, id, entry.getValue()).apply();
             if (isHook(id) && (isJob(id) || id.kind().equals("Pod"))) {
                 await(id, time);
             }
         }
-    }
-
-    /**
-     * Server-side apply keeps defaulted fields, and is then refused where {@code kubectl apply} is not, as for a change to the strategy
-     * Recreate. So an object counts as refused only if it cannot be replaced either.
-     */
-    private void update(Yaml manifest) {
-        try {
-            cluster.apply(manifest.document());
-        } catch (Problem refused) {
-            if (cluster.dryRunErrors(manifest.document()).stream().noneMatch(ReleaseChange::isConflictWithDefault)) {
-                throw refused;
-            }
-            cluster.objects().put(new ManifestJson(KubernetesFields.ofRelease()).of(manifest));
-        }
-    }
-
-    private static boolean isConflictWithDefault(Refusal refusal) {
-        return refusal.said()
-                .matches(
-                        "(?s).*(may not be specified when|may not be used when|only allowed for|more than 1|cannot be both set).*");
-    }
-
-    /** The deployment added this annotation. Dropping it would restart the pods of a manifest that has not changed. */
-    private Yaml keepingChecksum(ObjectId id, Yaml manifest) {
-        return cluster.objects()
-                .read(id)
-                .map(live -> live.at("/spec/template/metadata/annotations").get(ConfigurationChecksum.CHECKSUM))
-                .map(checksum -> ConfigurationChecksum.withChecksum(manifest, checksum.asString()))
-                .orElse(manifest);
     }
 
     private void await(ObjectId hook, Timekeeper time) throws InterruptedException {

@@ -10,7 +10,7 @@ public interface VersionStep {
     /**
      * Runs once, while the earlier version is deployed and has no clients.
      *
-     * @return the commands that neither direction will run, because they fail when they are repeated
+     * @return the commands without {@code once} that neither direction will run, because they load data or fail when repeated
      */
     List<String> prepare() throws InterruptedException;
 
