@@ -76,7 +76,7 @@ func runDelay(args []string, _ io.Writer) error {
 	if err := errors.Join(conn.SetReadBuffer(4<<20), conn.SetOption(netlink.NoENOBUFS, true)); err != nil {
 		return err
 	}
-	if err := bindQueue(conn, uint16(queue)); err != nil {
+	if err := bindQueue(conn, uint16(queue), copyMeta); err != nil {
 		return fmt.Errorf("%s: queue %d: %w", source, queue, err)
 	}
 	socket, err := conn.SyscallConn()
@@ -163,10 +163,10 @@ func countDue(pending []queuedPacket, now time.Time) int {
 	return len(pending)
 }
 
-func bindQueue(conn *netlink.Conn, queue uint16) error {
+func bindQueue(conn *netlink.Conn, queue uint16, copyMode byte) error {
 	for _, attribute := range []netlink.Attribute{
 		{Type: configCommand, Data: []byte{commandBind, 0, 0, unix.AF_INET}},
-		{Type: configParams, Data: []byte{0, 0, 0, 0, copyMeta}},
+		{Type: configParams, Data: []byte{0, 0, 0, 0, copyMode}},
 		{Type: configMaxLen, Data: binary.BigEndian.AppendUint32(nil, maxQueueLength)},
 		{Type: configFlags, Data: binary.BigEndian.AppendUint32(nil, flagGSO)},
 	} {

@@ -28,7 +28,7 @@ func TestAVerdictOnDroppedPacketsDoesNotEndTheDelay(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	if err := bindQueue(conn, 7); err != nil {
+	if err := bindQueue(conn, 7, copyMeta); err != nil {
 		t.Fatal(err)
 	}
 	socket, err := conn.SyscallConn()

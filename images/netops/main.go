@@ -53,6 +53,7 @@ func commands() []command {
 		{name: "processes", synopsis: "--container ID [--container ID …]", run: runProcesses},
 		{name: "pod", synopsis: "freeze|thaw|kill --container ID --pod UID [--member ID] [--program NAME]", run: runPod},
 		{name: "traffic", synopsis: "set --tag T --wanted JSON | clear --tag T --container ID … | list --container ID …", run: runTraffic},
+		{name: "egress", synopsis: "allow --wanted JSON --container ID [--container ID …] | rejected | filter", run: runEgress},
 		{name: "delay", synopsis: "--tag T --container ID [--pod UID] --queue N --latency 50ms [--jitter 5ms]", run: runDelay},
 		{name: "reach", synopsis: "--wanted JSON [--timeout 500ms]", run: runReach},
 		{name: "hold", synopsis: "--wanted JSON [--timeout 500ms]", runContext: runHold},

@@ -3,7 +3,6 @@ package main
 import (
 	"slices"
 
-	"github.com/google/nftables"
 	"github.com/google/nftables/expr"
 	"golang.org/x/sys/unix"
 )
@@ -22,19 +21,13 @@ func rejectUnknownServices() error {
 	if err != nil {
 		return err
 	}
-	conn, err := nftables.New()
+	conn, table, err := emptyTable("netops-services")
 	if err != nil {
 		return err
 	}
-	// The name lacks the marker, because this is no residue of a fault.
-	table := conn.AddTable(&nftables.Table{Family: nftables.TableFamilyIPv4, Name: "netops-services"})
-	conn.FlushTable(table)
 	reject := slices.Concat(toService, []expr.Any{&expr.Reject{Type: unix.NFT_REJECT_ICMP_UNREACH, Code: icmpPortUnreachable}})
-	// kube-proxy's own filter rules come first.
-	priority := nftables.ChainPriorityRef(*nftables.ChainPriorityFilter + 1)
-	for name, hook := range map[string]*nftables.ChainHook{"forward": nftables.ChainHookForward, "output": nftables.ChainHookOutput} {
-		chain := conn.AddChain(&nftables.Chain{Name: name, Table: table, Type: nftables.ChainTypeFilter, Hooknum: hook, Priority: priority})
-		conn.AddRule(&nftables.Rule{Table: table, Chain: chain, Exprs: reject})
+	for name, hook := range outboundHooks {
+		addChain(conn, table, name, hook, 1, reject)
 	}
 	return conn.Flush()
 }

@@ -182,7 +182,7 @@ func (r rule) expressions() ([]expr.Any, error) {
 	for _, side := range []struct {
 		network string
 		offset  uint32
-	}{{r.From, 12}, {r.To, 16}} {
+	}{{r.From, sourceOffset}, {r.To, destinationOffset}} {
 		if side.network == "" {
 			continue
 		}
@@ -219,20 +219,24 @@ func (r rule) expressions() ([]expr.Any, error) {
 			&expr.Cmp{Op: expr.CmpOpLt, Register: register, Data: binary.BigEndian.AppendUint32(nil, r.PerTenThousand)},
 			&expr.Counter{}, &expr.Verdict{Kind: expr.VerdictDrop}), nil
 	case "queue":
-		// struct xt_NFQ_info_v3: the queue number, one queue, and the bypass flag, so that a dead delay process does
-		// not block traffic. The xtables target is used because some kernels lack nft_queue.
-		info := make([]byte, 8)
-		binary.NativeEndian.PutUint16(info[0:], r.Queue)
-		binary.NativeEndian.PutUint16(info[2:], 1)
-		binary.NativeEndian.PutUint16(info[4:], 1)
-		unknown := xt.Unknown(info)
-		return append(all, &expr.Counter{}, &expr.Target{Name: "NFQUEUE", Rev: 3, Info: &unknown}), nil
+		return append(all, &expr.Counter{}, queueTarget(r.Queue)), nil
 	case "classify":
 		return append(all, &expr.Counter{},
 			&expr.Immediate{Register: register, Data: binary.NativeEndian.AppendUint32(nil, shapedClass)},
 			&expr.Meta{Key: expr.MetaKeyPRIORITY, SourceRegister: true, Register: register}), nil
 	}
 	return nil, fmt.Errorf("%q is not one of drop, lose, queue, classify", r.Action)
+}
+
+// queueTarget sends packets to an NFQUEUE. The xtables target is used because some kernels lack nft_queue.
+func queueTarget(queue uint16) expr.Any {
+	// struct xt_NFQ_info_v3: the queue number, one queue, and the bypass flag, so that a dead process does not block traffic.
+	info := make([]byte, 8)
+	binary.NativeEndian.PutUint16(info[0:], queue)
+	binary.NativeEndian.PutUint16(info[2:], 1)
+	binary.NativeEndian.PutUint16(info[4:], 1)
+	unknown := xt.Unknown(info)
+	return &expr.Target{Name: "NFQUEUE", Rev: 3, Info: &unknown}
 }
 
 func matchNetwork(network string, offset uint32) ([]expr.Any, error) {

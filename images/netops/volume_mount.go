@@ -39,9 +39,8 @@ func runBoot(program []string, _ io.Writer) error {
 	if err := unix.Mount("", "/", "", unix.MS_SHARED|unix.MS_REC, ""); err != nil {
 		return fmt.Errorf("sharing the mounts, which needs a privileged container: %w", err)
 	}
-	// A kernel without nftables can still run a node.
-	if err := rejectUnknownServices(); err != nil {
-		fmt.Fprintln(os.Stderr, "warning: connections to a Service may hang after a boot:", err)
+	if err := errors.Join(rejectUnknownServices(), closeEgress()); err != nil {
+		return fmt.Errorf("closing the node to the outside, which needs a kernel with nftables: %w", err)
 	}
 	if err := (nodeStorage{"/", kernelIoctl, time.Sleep}).mountAll(); err != nil || len(program) == 0 {
 		return err

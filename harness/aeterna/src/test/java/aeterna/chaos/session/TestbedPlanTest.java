@@ -13,11 +13,9 @@ import aeterna.chaos.image.Recipe;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.process.Output;
-import aeterna.chaos.session.testbed.MovedPorts;
 import aeterna.chaos.stack.Profile;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,16 +130,5 @@ class TestbedPlanTest {
                 .anyMatch(line -> line.startsWith("not checked: "))
                 .anyMatch(line -> line.startsWith("nodes   "))
                 .noneMatch(line -> line.startsWith("images"));
-    }
-
-    @Test
-    void portsThatWereTakenAreSaid() {
-        var wanted = TestbedDefaults.request(HOME, PROFILE, "second", "", "", new ArrayList<>()::add)
-                .topology();
-        assertThat(MovedPorts.line(wanted, wanted)).isEmpty();
-        assertThat(MovedPorts.line(wanted, wanted.onFreePorts(port -> port != 6443 && port != 30080)))
-                .contains(
-                        "some ports of 127.0.0.1 were in use when the testbed was created, so they were moved up by 100: 6443,"
-                                + " 30080");
     }
 }

@@ -1,7 +1,9 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.cluster.Destination;
 import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Provider;
+import aeterna.chaos.cluster.RejectedConnection;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.console.MaskedProgress;
@@ -23,7 +25,6 @@ import aeterna.chaos.session.parts.RunConditions;
 import aeterna.chaos.session.testbed.CreatedResources;
 import aeterna.chaos.session.testbed.ExistingClusterRun;
 import aeterna.chaos.session.testbed.HandDeployed;
-import aeterna.chaos.session.testbed.MovedPorts;
 import aeterna.chaos.session.testbed.OtherStacks;
 import aeterna.chaos.session.testbed.PreparationTimes;
 import aeterna.chaos.session.testbed.TestbedRepair;
@@ -59,6 +60,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private final PreparationTimes times;
     private final Map<String, String> imageIds = new TreeMap<>();
     private final StackSecrets secrets = new StackSecrets();
+
+    /** The release's stack file decides for every version, so that an earlier revision cannot allow more. */
+    private final List<Destination> egress;
+
     private TestbedRequest request;
     private StackRequest wanted;
     private StackPlan plan;
@@ -93,6 +98,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         this.provider = provider;
         this.request = request;
         this.wanted = wanted;
+        egress = wanted.own().map(own -> own.file().egress()).orElse(List.of());
         this.clock = clock;
         this.progress = new MaskedProgress(progress, mask());
         this.tell = line -> tell.accept(mask().of(line));
@@ -130,7 +136,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         }
         reservation = provider.reserve(request.name());
         testbed = provider.up(request, progress, this::requireReplaceable);
-        MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
+        testbed.allowEgress(egress);
         var journal = harness.journal(clock, Watcher.none());
         harness.leftovers(journal).undo(testbed, tell);
         clearing.accept(testbed);
@@ -261,6 +267,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         if (!other.disposable()) {
             return redeploy(stackOn(other, wanted.profile()));
         }
+        other.allowEgress(egress);
         var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
         secrets.add(selected().contents().objects());
         var use = plan.imageUse(images());
@@ -330,9 +337,21 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         try {
             stack.deploy(progress, wanted.steadyWithin());
         } catch (Problem failed) {
-            throw mask().of(failed);
+            throw mask().of(withRejectedEgress(failed));
         }
         return stack;
+    }
+
+    private Problem withRejectedEgress(Problem failed) {
+        try {
+            var rejected = RejectedConnection.statements(testbed.rejectedEgress());
+            return rejected.isEmpty()
+                    ? failed
+                    : new Problem(failed.getMessage() + "\n" + String.join("\n", rejected), failed.remedy(), failed);
+        } catch (Problem unknown) {
+            failed.addSuppressed(unknown);
+            return failed;
+        }
     }
 
     /** @throws Problem in an existing cluster */

@@ -7,6 +7,7 @@ import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 
 import aeterna.chaos.client.ClientProtocol.Feature;
+import aeterna.chaos.cluster.Destination;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.extension.ValueType;
@@ -48,6 +49,7 @@ import java.util.Optional;
  * @param build how the images are built from the repository
  * @param userWork the container clients, background loads and checks
  * @param productionHas the classes, node labels and capacity that a gate may assume
+ * @param egress the destinations outside the testbed that its pods may connect to
  * @param location the file's name, for messages
  */
 public record StackFile(
@@ -67,6 +69,7 @@ public record StackFile(
         BuildSection build,
         UserWork userWork,
         List<String> productionHas,
+        List<Destination> egress,
         String location) {
     /** Each client needs one of the testbed's reserved node ports. */
     public static final int MAX_CLIENTS = CustomPorts.COUNT;
@@ -118,6 +121,7 @@ public record StackFile(
                 build,
                 userWork,
                 productionHas,
+                egress,
                 location);
     }
 

@@ -1,6 +1,7 @@
 package aeterna.chaos.stackfile;
 
 import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.cluster.Destination;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.fault.catalog.FaultCatalog;
@@ -28,6 +29,7 @@ public final class StackFileParser {
             "secrets",
             "readyPods",
             "productionHas",
+            "egress",
             "nodeTimers",
             "clients",
             "leaders",
@@ -115,6 +117,10 @@ public final class StackFileParser {
                 .flatMap(names -> names.list().stream())
                 .map(Yaml::text)
                 .toList());
+        var egress = errors.reading(() -> file.find("egress").stream()
+                .flatMap(entries -> entries.list().stream())
+                .map(StackFileParser::destination)
+                .toList());
         var timeout = errors.reading(() -> file.find("clientTimeout").map(StackFile::duration));
         throwIfAny();
         added.ifPresent(other -> {
@@ -142,6 +148,7 @@ public final class StackFileParser {
                 build.orElseThrow(),
                 userWork,
                 assumed.orElseThrow(),
+                egress.orElseThrow(),
                 root.file());
         expected.forEach(one -> errors.attempt(() -> Expectations.requireNamed(
                 experimentsSection.expectedAt(one.fault().text()).orElse(one.fault()),
@@ -205,6 +212,13 @@ public final class StackFileParser {
                     "Use stock for Kubernetes' defaults, or tuned for faster detection of node failures.");
         }
         return value.text();
+    }
+
+    private static Destination destination(Yaml entry) {
+        return Destination.parse(entry.text())
+                .orElseThrow(() -> entry.problem(
+                        "invalid entry of 'egress'",
+                        "Use HOST, HOST:PORT or an IPv4 CIDR, such as sandbox.example.com:443 or 10.8.0.0/24."));
     }
 
     /** A DNS label, because the name becomes part of Kubernetes object names. */

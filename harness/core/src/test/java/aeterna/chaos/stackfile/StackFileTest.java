@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import aeterna.chaos.cluster.Destination;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.stackfile.LeaderSpec.Sign;
 import aeterna.chaos.yaml.Yaml;
@@ -63,6 +64,19 @@ class StackFileTest {
         assertThat(StackFile.read(Yaml.parse("shop.yaml", SHOP + "clients end after: 30s\n"), folder)
                         .clientTimeout())
                 .isEqualTo(Duration.ofSeconds(30));
+    }
+
+    @Test
+    void nothingOutsideIsAllowedUnlessListed() throws Exception {
+        Files.createDirectory(folder.resolve("k8s"));
+
+        assertThat(StackFile.read(Yaml.parse("shop.yaml", SHOP), folder).egress())
+                .isEmpty();
+        assertThat(StackFile.read(Yaml.parse("shop.yaml", SHOP + "egress: [db.test:5432, 10.8.0.0/24]"), folder)
+                        .egress())
+                .containsExactly(new Destination("db.test", "", 5432), new Destination("", "10.8.0.0/24", 0));
+        assertThatThrownBy(() -> StackFile.read(Yaml.parse("shop.yaml", SHOP + "egress: ['*.test']"), folder))
+                .hasMessageContaining("'egress'");
     }
 
     @Test

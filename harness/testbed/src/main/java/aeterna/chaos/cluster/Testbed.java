@@ -178,6 +178,16 @@ public interface Testbed extends AutoCloseable {
         return List.of();
     }
 
+    /** Lets its pods connect to these outside destinations and no others, and forgets the earlier {@link #rejectedEgress rejections}. */
+    default void allowEgress(List<Destination> allowed) {
+        // The harness does not change the network of an existing cluster.
+    }
+
+    /** The outside connections that it has rejected since {@link #allowEgress}. */
+    default List<RejectedConnection> rejectedEgress() {
+        return List.of();
+    }
+
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */
     default Volumes volumes() {
         throw unsupported("access to pod volumes");

@@ -274,7 +274,7 @@ public record Doctor(
                 : Diagnosis.warning(
                         "ports",
                         "in use by another program: " + String.join(", ", taken),
-                        "A new testbed uses the next free ports, and ./chaos up prints them.");
+                        "A new testbed uses the next free ports, and ./chaos up --dry-run lists them.");
     }
 
     private boolean publishedByUs(int port) {

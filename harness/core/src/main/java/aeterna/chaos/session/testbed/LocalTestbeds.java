@@ -150,7 +150,8 @@ public final class LocalTestbeds {
         if (mode.forImage(node.name()) != ImageMode.OFFLINE) {
             node.real().ifPresent(nodeImages::add);
         }
-        var fingerprint = madeOf(distribution.name(), AddOn.ALL)
+        // It covers netops, because each node boots with the copy that it was created with.
+        var fingerprint = imageNames(distribution.name(), AddOn.ALL).stream()
                         .map(name -> recipes.get(name).tag())
                         .collect(Collectors.joining("\n"))
                 + addOns().texts();

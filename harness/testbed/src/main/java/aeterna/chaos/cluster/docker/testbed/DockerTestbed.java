@@ -3,6 +3,7 @@ package aeterna.chaos.cluster.docker.testbed;
 import aeterna.chaos.cluster.Clocks;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.CpuWaitListener;
+import aeterna.chaos.cluster.Destination;
 import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.InspectedContainer;
 import aeterna.chaos.cluster.Machines;
@@ -10,6 +11,7 @@ import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
 import aeterna.chaos.cluster.PodSocket;
 import aeterna.chaos.cluster.Prober;
+import aeterna.chaos.cluster.RejectedConnection;
 import aeterna.chaos.cluster.Strain;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TrackedConnection;
@@ -20,6 +22,7 @@ import aeterna.chaos.cluster.docker.Identity;
 import aeterna.chaos.cluster.docker.node.Netops;
 import aeterna.chaos.cluster.docker.node.NodeConnections;
 import aeterna.chaos.cluster.docker.node.NodeCpuWaits;
+import aeterna.chaos.cluster.docker.node.NodeEgress;
 import aeterna.chaos.cluster.docker.node.NodePodProcesses;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Problem;
@@ -117,6 +120,16 @@ record DockerTestbed(
     @Override
     public Subscription watchRoutes(Consumer<Map<String, List<Integer>>> routes) {
         return NodeConnections.watchRoutes(netops, topology.controlPlane().name(), routes);
+    }
+
+    @Override
+    public void allowEgress(List<Destination> allowed) {
+        new NodeEgress(netops).allow(allowed);
+    }
+
+    @Override
+    public List<RejectedConnection> rejectedEgress() {
+        return new NodeEgress(netops).rejected();
     }
 
     @Override

@@ -11,6 +11,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Takes a new testbed from a serving API to a cluster that has its add-ons and has passed the self-test. */
 record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progress, Timekeeper time) {
@@ -25,6 +26,8 @@ record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progr
 
     /** @param newImage whether the node image has yet to pass a self-test on this machine */
     void prepare(TestbedRequest request, boolean newImage) {
+        // The nodes cannot pull an image from outside before this.
+        testbed.allowEgress(List.of());
         materials.addOns().forEach(testbed.cluster()::apply);
         new EffectiveNodeTimers(testbed.cluster()).note(request.timers());
         awaitNodes();

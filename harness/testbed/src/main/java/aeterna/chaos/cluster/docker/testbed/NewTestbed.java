@@ -333,6 +333,8 @@ public final class NewTestbed {
                         .createNetworkCmd()
                         .withName(request.name())
                         .withCheckDuplicate(true)
+                        // The egress filter covers only IPv4, and a daemon can enable IPv6 by default.
+                        .withEnableIpv6(false)
                         .withLabels(labels)
                         .withIpam(new Network.Ipam()
                                 .withConfig(new Network.Ipam.Config()
