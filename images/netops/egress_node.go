@@ -98,6 +98,8 @@ func attachFilter(node nodeSources, policy *egressPolicy) (*nodeFilter, error) {
 func (f *nodeFilter) running() bool { return netnsLink(f.pid) == f.namespace }
 
 func (f *nodeFilter) serve() {
+	// Packets would wait for ever in a queue that nothing reads.
+	defer f.queue.Close()
 	for {
 		messages, err := f.queue.Receive()
 		// The kernel answers a verdict with an error if the packet is gone. Any other error means that the queue was closed.

@@ -48,6 +48,7 @@ func commands() []command {
 		{name: "clock", synopsis: "", run: runClock},
 		{name: "serve", synopsis: "", run: runServe},
 		{name: "wait", synopsis: "", run: runWait},
+		{name: "pipe", synopsis: "HOST:PORT", run: runPipe},
 		{name: "relay", synopsis: "", run: runRelay},
 		{name: "power", synopsis: "off|freeze|thaw --container-pid N [--container-pid N …]", run: runPower},
 		{name: "processes", synopsis: "--container ID [--container ID …]", run: runProcesses},

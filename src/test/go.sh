@@ -8,7 +8,7 @@ cd "$(dirname "$0")/../.."
 size=${1:-}
 [[ $size == small || $size == large ]] || { echo "Usage: $0 small|large" >&2 && exit 2; }
 if ! command -v go >/dev/null; then
-  echo "go: NOT CHECKED: Go modules, because Go is not installed (./chaos doctor installs it)" >&2
+  echo "go: NOT CHECKED: Go modules, because Go is not installed (./chaos doctor --install installs it)" >&2
   exit 0
 fi
 

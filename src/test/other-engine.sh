@@ -77,4 +77,4 @@ if [ $version = 2 ] && [ "$(docker info -f '{{.CgroupVersion}}')" = 1 ]; then
     docker -H "$there" tag "$variant" "$reference"
   done
 fi
-DOCKER_HOST=$there "$@"
+DOCKER_HOST=$there CHAOS_REMOTE_BIND_ADDRESS=0.0.0.0 "$@"

@@ -29,7 +29,7 @@ needed=(base node netops pause busybox)
 images=$("$here/../../../chaos" images --image-source offline --list "${needed[@]}")
 image() { awk -v name="$1" '$1 == name { print $3 }' <<<"$images"; }
 
-[ -x /usr/bin/linux ] || { apt-get update -qq && apt-get install -yqq --no-install-recommends user-mode-linux; }
+[ -x /usr/bin/linux ] || { apt-get update -qq && apt-get install -yqq --no-install-recommends --no-remove user-mode-linux; }
 mkdir -p "$folder/share/images"
 cd "$folder"
 

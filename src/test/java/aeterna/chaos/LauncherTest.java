@@ -182,6 +182,25 @@ class LauncherTest {
     }
 
     @Test
+    void doctorInstallsJavaOnlyWhenAskedAndRemovesNothing() throws Exception {
+        var calls = folder.resolve("apt-calls");
+        program("../blank/apt-get", "echo \"$*\" >>'" + calls + "'");
+        program("../blank/id", "echo 0");
+        // The launcher would create a directory in /usr.
+        program("../blank/mkdir", "true");
+        // These start apt-get, so they must keep the PATH, on which only the fake one is.
+        program("../blank/env", "exec \"$@\"");
+        program("../blank/sh", "exec /bin/sh \"$@\"");
+        program("../blank/sleep", "exec /bin/sleep \"$@\"");
+        var blank = Map.of("JAVA_HOME", "", "PATH", folder.resolve("blank") + ":" + withoutJava());
+
+        run(blank, "doctor");
+        assertThat(calls).doesNotExist();
+        run(blank, "doctor", "--install");
+        assertThat(calls).content().contains("--no-remove default-jdk-headless");
+    }
+
+    @Test
     void theLauncherPrintsHelpForItsOwnCommands() throws Exception {
         for (var command : List.of("test", "package", "kubectl", "version")) {
             assertThat(run(Map.of(), "help", command))

@@ -16,8 +16,12 @@ import java.util.Optional;
  * @param certificates the directory with ca.pem, cert.pem and key.pem, if TLS is required
  * @param namedBy the source of the address, such as {@code DOCKER_HOST}; empty for the default
  * @param host the host on which clients reach published ports
+ * @param bindAddress the value of {@link #BIND_ADDRESS}
  */
-public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy, String host) {
+public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy, String host, String bindAddress) {
+    /** The variable that says on which address a daemon that is {@link #elsewhere} may publish ports. */
+    public static final String BIND_ADDRESS = "CHAOS_REMOTE_BIND_ADDRESS";
+
     /** The canonical address of the local host. */
     public static final String HERE = "127.0.0.1";
 
@@ -96,7 +100,12 @@ public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy
         var told = environment.getOrDefault("TESTCONTAINERS_HOST_OVERRIDE", "").strip();
         var elsewhere = uri.getScheme().equals("tcp") && !uri.getHost().matches("localhost|127\\..*|\\[::1]");
         var host = !told.isEmpty() && !told.equals(HERE) ? told : elsewhere ? uri.getHost() : HERE;
-        return new EngineAddress(uri, certificates, namedBy, host);
+        return new EngineAddress(
+                uri,
+                certificates,
+                namedBy,
+                host,
+                environment.getOrDefault(BIND_ADDRESS, "").strip());
     }
 
     private static URI uri(String address, String namedBy, boolean encrypted) {
@@ -123,9 +132,24 @@ public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy
         return !host.equals(HERE);
     }
 
-    /** The bind address for published ports: loopback, unless the daemon is remote. */
+    /**
+     * The bind address for published ports.
+     *
+     * @throws Problem if the daemon is elsewhere and the user has not chosen an address
+     */
     public String published() {
-        return elsewhere() ? "0.0.0.0" : HERE;
+        if (!elsewhere()) {
+            return HERE;
+        }
+        if (!bindAddress.matches("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}")) {
+            throw new Problem(
+                    "clients would reach the testbed at " + host + ", but " + BIND_ADDRESS
+                            + (bindAddress.isEmpty() ? " is not set" : " is no IPv4 address"),
+                    "Set it to the address on which the Docker host may publish the testbed's ports, or to 0.0.0.0 for all."
+                            + " Whoever can reach that address can reach the stack and its databases."
+                            + " With Docker Desktop and host.docker.internal, use 127.0.0.1.");
+        }
+        return bindAddress;
     }
 
     /** Such as {@code tcp://docker:2375 (DOCKER_HOST)}. */

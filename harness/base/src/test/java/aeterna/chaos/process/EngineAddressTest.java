@@ -35,7 +35,6 @@ class EngineAddressTest {
         var engine = EngineAddress.of(programs, Map.of("DOCKER_HOST", variable, "DOCKER_CONTEXT", "other"));
         assertThat(engine.uri()).hasToString(uri);
         assertThat(engine.host()).isEqualTo(host);
-        assertThat(engine.published()).isEqualTo(host.equals("127.0.0.1") ? "127.0.0.1" : "0.0.0.0");
         assertThat(engine).hasToString(uri + " (DOCKER_HOST)");
         assertThat(programs.commands()).isEmpty();
     }
@@ -87,9 +86,22 @@ class EngineAddressTest {
     void whoKnowsBetterSaysWherePortsAre() {
         var inside = EngineAddress.of(programs, Map.of("TESTCONTAINERS_HOST_OVERRIDE", "host.docker.internal"));
         assertThat(inside.host()).isEqualTo("host.docker.internal");
-        assertThat(inside.published()).isEqualTo("0.0.0.0");
+        assertThatThrownBy(inside::published).hasMessageContaining(EngineAddress.BIND_ADDRESS);
         var usual = Map.of("DOCKER_HOST", "tcp://docker:2375", "TESTCONTAINERS_HOST_OVERRIDE", "127.0.0.1");
         assertThat(EngineAddress.of(programs, usual).host()).isEqualTo("docker");
+    }
+
+    @Test
+    void portsLeaveTheLoopbackInterfaceOnlyForAnExplicitAddress() {
+        assertThat(bound("tcp://docker", "10.1.2.3").published()).isEqualTo("10.1.2.3");
+        assertThat(bound("tcp://localhost", "0.0.0.0").published()).isEqualTo("127.0.0.1");
+        for (var invalid : new String[] {"", "all", "10.1.2", "10.1.2.3.", "10.1.2.256"}) {
+            assertThatThrownBy(bound("tcp://docker", invalid)::published).isInstanceOf(Problem.class);
+        }
+    }
+
+    private EngineAddress bound(String daemon, String address) {
+        return EngineAddress.of(programs, Map.of("DOCKER_HOST", daemon, EngineAddress.BIND_ADDRESS, address));
     }
 
     @Test

@@ -22,13 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Checks the prerequisites, and installs missing ones where that is allowed. */
+/** Checks the prerequisites. It changes the machine only with {@code --install}. */
 @Command(
         name = "doctor",
         description = {
             "Check the prerequisites of this machine or of an existing cluster.",
-            "Also shows which images each component would use. On Debian, as root or with CI=true, installs"
-                    + " missing packages. With --context, checks the existing cluster instead of this machine."
+            "Also shows which images each component would use."
+                    + " With --context, checks the existing cluster instead of this machine."
         })
 @Example(does = "Check this machine")
 @Example(does = "Check an existing cluster and your permissions in it", with = "--context staging --stack stack.yaml")
@@ -46,6 +46,12 @@ final class DoctorCommand implements Callable<Integer> {
             description =
                     "Only measure this machine's speed. Exits with 1 if it is too slow or too busy for reliable verdicts.")
     private boolean speed;
+
+    @Option(
+            names = "--install",
+            description =
+                    "Install what is missing, and start Docker. Needs Debian or Ubuntu, and root or CI=true with sudo.")
+    private boolean install;
 
     @Mixin
     private Prerequisites prerequisites;
@@ -73,18 +79,32 @@ final class DoctorCommand implements Callable<Integer> {
                     "fault arguments require --context: " + String.join(", ", faults),
                     "Specify --context NAME to check an existing cluster, or omit the faults.");
         }
+        var given = command.commandLine().getParseResult();
+        if (install && (speed || context.isGiven() || given.hasMatchedOption("--no-install"))) {
+            throw new Problem(
+                    "--install cannot be combined with --speed, --context or --no-install", "Omit one of the options.");
+        }
         if (speed) {
             return checkSpeed();
         }
-        if (command.commandLine().getParseResult().hasMatchedOption("--name")) {
+        if (given.hasMatchedOption("--name")) {
             throw new Problem("--name requires --speed", "Add --speed, or omit --name.");
         }
-        var diagnoses = context.isGiven() ? conditions() : prerequisites.cured(cliContext);
+        var diagnoses = context.isGiven() ? conditions() : machine();
         var flavours = context.isGiven() ? List.<Diagnosis>of() : flavours(diagnoses);
         prerequisites.show(
                 cliContext, Stream.concat(diagnoses.stream(), flavours.stream()).toList(), List.of());
+        if (!install
+                && cliContext.host().mayInstall()
+                && diagnoses.stream().anyMatch(diagnosis -> diagnosis.fix().isPresent())) {
+            cliContext.out().println("To let the harness change this machine, run this command again with --install.");
+        }
         boolean lacking = diagnoses.stream().anyMatch(diagnosis -> diagnosis.state() == Diagnosis.State.MISSING);
         return lacking ? ExitCode.PROBLEM : ExitCode.OK;
+    }
+
+    private List<Diagnosis> machine() {
+        return install ? prerequisites.cured(cliContext) : prerequisites.examine(cliContext);
     }
 
     /** The check with which every run on a testbed begins. */

@@ -110,6 +110,8 @@ public final class Harness {
      * @param building shows the build of the image that measures; empty for a dry run
      */
     void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
+        // A missing bind address must be reported before any image is built.
+        EngineAddress.of(programs, environment).published();
         stack.ifPresent(one -> plan(one).requireSchedulable(one.profile().without(Set.of()), wanted.topology()));
         headroom(building).require(wanted.topology().nodes().size(), stack.isPresent());
     }

@@ -62,13 +62,11 @@ final class DockerDaemonCheck {
                     "Testbeds would be created on that daemon, which lacks the images. Remove tc.host and docker.host "
                             + "from ~/.testcontainers.properties.");
         }
-        return engine.elsewhere()
-                ? Diagnosis.warning(
-                        SUBJECT,
-                        seen,
-                        "Testbeds run on " + engine.host()
-                                + " and publish their ports on all of its interfaces. Ports on that host are not checked.")
-                : Diagnosis.ok(SUBJECT, seen);
+        try {
+            return Diagnosis.ok(SUBJECT, seen + (engine.elsewhere() ? ", with ports on " + engine.published() : ""));
+        } catch (Problem unbound) {
+            return Diagnosis.missing(SUBJECT, seen + ": " + unbound.getMessage(), unbound.remedy());
+        }
     }
 
     /** A different daemon in {@code ~/.testcontainers.properties}. DOCKER_HOST overrides {@code docker.host}, but not {@code tc.host}. */

@@ -38,7 +38,7 @@ record EngineSettings(Host host, boolean engine) {
             return Diagnosis.missing(
                     subject,
                     "this host lacks CAP_SYS_RESOURCE, which Docker's runtime requests",
-                    "Stop Docker and run ./chaos doctor as root. It starts Docker with the runtime "
+                    "Stop Docker and run ./chaos doctor --install as root. It starts Docker with the runtime "
                             + EngineSetup.RUNTIME + ".");
         }
         return Diagnosis.missing(

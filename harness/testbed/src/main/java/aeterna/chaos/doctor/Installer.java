@@ -99,7 +99,8 @@ public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper 
                                 "install",
                                 "-y",
                                 "-q",
-                                "--no-install-recommends")
+                                "--no-install-recommends",
+                                "--no-remove")
                         .and(packages.names()));
         for (Invocation command : commands) {
             int exitCode = host.programs().run(command, line -> {
@@ -115,7 +116,8 @@ public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper 
                         "'" + command + "' exited with code " + exitCode
                                 + (exitCode == Programs.NOT_FOUND ? " (not found)" : "")
                                 + "; last lines of its output:\n    " + String.join("\n    ", tail),
-                        "Check the network and /etc/apt/sources.list, or install the packages manually and use --no-install.");
+                        "The harness never removes a conflicting package. Check the network and /etc/apt/sources.list,"
+                                + " or install the packages manually and use --no-install.");
             }
         }
         step.close();

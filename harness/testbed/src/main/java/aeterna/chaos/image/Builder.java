@@ -202,7 +202,7 @@ final class Builder {
         if (programs.find(program).isEmpty()) {
             throw new Problem(
                     program + " is not installed",
-                    "Install it (on Debian: " + installing + "), or run ./chaos doctor as root.");
+                    "Install it (on Debian: " + installing + "), or run ./chaos doctor --install as root.");
         }
     }
 

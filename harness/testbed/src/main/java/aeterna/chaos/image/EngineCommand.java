@@ -96,7 +96,7 @@ record EngineCommand(Programs programs) {
         if (programs.find("docker").isEmpty()) {
             throw new Problem(
                     "the docker command is not installed",
-                    "Install Docker (on Debian: apt-get install docker.io), or run ./chaos doctor as root.");
+                    "Install Docker (on Debian: apt-get install docker.io), or run ./chaos doctor --install as root.");
         }
         Output answer =
                 programs.capture(Invocation.of("docker").and(List.of(arguments)).atMost(TIMEOUT));
@@ -111,7 +111,7 @@ record EngineCommand(Programs programs) {
         }
         throw new Problem(
                 "Docker does not respond: " + why,
-                "Start Docker (systemctl start docker, or Docker Desktop), or run ./chaos doctor as root.");
+                "Start Docker (systemctl start docker, or Docker Desktop), or run ./chaos doctor --install as root.");
     }
 
     /** The registry's host that an image is pulled from. */

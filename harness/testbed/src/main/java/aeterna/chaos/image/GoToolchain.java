@@ -84,7 +84,7 @@ public final class GoToolchain {
                         .map(old ->
                                 "the installed Go, " + old.version() + ", is too old: " + old.needed() + " is needed")
                         .orElse("Go is not installed: " + OLDEST + " or newer is needed"),
-                "Install a current Go. On Debian, you can run ./chaos doctor as root."));
+                "Install a current Go. On Debian, you can run ./chaos doctor --install as root."));
     }
 
     /** The version of the Go on the PATH, however old. */

@@ -97,7 +97,7 @@ public final class KindProgram {
                                     .orElse("kind is not on the PATH")
                             + "; Go is not available to build it",
                     "Install a current kind, or Go " + GoToolchain.OLDEST
-                            + " or newer. On Debian, ./chaos doctor installs Go when run as root. --provider k3s needs neither.");
+                            + " or newer. On Debian, ./chaos doctor --install installs Go when run as root. --provider k3s needs neither.");
         }
         return compiler.program(recipe, progress);
     }

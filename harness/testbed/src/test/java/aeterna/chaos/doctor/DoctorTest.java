@@ -144,6 +144,14 @@ class DoctorTest {
     }
 
     @Test
+    void anInstallationNeverRemovesAPackage() {
+        programs.installed("env").prints("apt-get", "").prints("env", "");
+        new Installer(host(), toolchain(), root, Timekeeper.system())
+                .apply(new AutoFix.Packages(List.of("docker.io")), Progress.none());
+        assertThat(programs.commands("env")).singleElement().asString().contains("apt-get install", "--no-remove");
+    }
+
+    @Test
     void onlyTheFailedFixOfSomethingMissingIsFatal() {
         programs.fails("apt-get", "no network");
         var installer = new Installer(host(), toolchain(), root, Timekeeper.system());
@@ -253,9 +261,11 @@ class DoctorTest {
         assertThat(diagnosis("Docker daemon").seen()).isEqualTo("20.10.24 at unix:///var/run/docker.sock");
 
         programs.prints("docker context inspect", "far\ntcp://build.example:2376\n/none");
-        assertThat(diagnosis("Docker daemon").seen()).endsWith("at tcp://build.example:2376 (the Docker context far)");
-        assertThat(diagnosis("Docker daemon").remedy())
-                .startsWith("Testbeds run on build.example and publish their ports");
+        assertThat(state("Docker daemon")).isEqualTo(State.MISSING);
+        environment.put("CHAOS_REMOTE_BIND_ADDRESS", "10.1.2.3");
+        assertThat(state("Docker daemon")).isEqualTo(State.OK);
+        assertThat(diagnosis("Docker daemon").seen())
+                .contains("at tcp://build.example:2376 (the Docker context far)", "10.1.2.3");
         assertThat(examine())
                 .extracting(Diagnosis::subject)
                 .doesNotContain("ports", "cgroup", "fs.inotify.max_user_instances", "container privileges");

@@ -31,6 +31,11 @@ public final class Prerequisites extends DeclaredOptions {
         }
     }
 
+    /** Changes nothing. */
+    public List<Diagnosis> examine(CliContext cliContext) {
+        return doctor(cliContext, cliContext.host()).examine();
+    }
+
     /** Prints the diagnoses, installs what it can, and returns the new diagnoses. */
     public List<Diagnosis> cured(CliContext cliContext) {
         var host = cliContext.host();

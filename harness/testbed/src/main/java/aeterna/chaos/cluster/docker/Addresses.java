@@ -38,7 +38,7 @@ public record Addresses(String subnet, EngineAddress engine) {
      * @param port its number; empty for a free one
      */
     public static Ports.Binding binding(EngineAddress engine, String port) {
-        return new Ports.Binding(engine.elsewhere() ? "" : engine.published(), port);
+        return new Ports.Binding(engine.published().equals("0.0.0.0") ? "" : engine.published(), port);
     }
 
     public String registry() {

@@ -95,7 +95,7 @@ public final class DockerEngine {
     private static Problem unreachable(EngineAddress wanted, Exception cause) {
         return new Problem(
                 "cannot connect to Docker at " + wanted,
-                "Start Docker (`./chaos doctor` does this as root on Debian), or set DOCKER_HOST. If Docker is "
+                "Start Docker (`./chaos doctor --install` does this as root on Debian), or set DOCKER_HOST. If Docker is "
                         + "running, remove tc.host and docker.host from ~/.testcontainers.properties.",
                 cause);
     }

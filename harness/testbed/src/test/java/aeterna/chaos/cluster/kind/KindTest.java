@@ -64,7 +64,10 @@ class KindTest {
     private void make(Image.Flavour flavour) {
         var node = new Image("kind-node", flavour, "nodes:1");
         var materials = new Blueprint.Materials(node, node, node, List.of(), List.of(), true, Path.of("netops"));
-        var addresses = new Addresses("172.28.3", EngineAddress.of(programs, Map.of("DOCKER_HOST", "tcp://far:1")));
+        var addresses = new Addresses(
+                "172.28.3",
+                EngineAddress.of(
+                        programs, Map.of("DOCKER_HOST", "tcp://far:1", EngineAddress.BIND_ADDRESS, "0.0.0.0")));
         new Kind(programs, shown -> Path.of("kind"), state)
                 .starts(
                         materials,

@@ -174,6 +174,8 @@ public final class DockerProvider implements Provider {
 
     @Override
     public Testbed up(TestbedRequest request, Progress progress, Consumer<String> beforeReplacing) {
+        // A missing bind address must be reported before an old testbed is removed.
+        engine.address().published();
         blueprint(request.provider()).helpers().run();
         var there = engine.containers(request.name());
         if (!there.isEmpty()) {

@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.SocketFactory;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
@@ -36,21 +37,23 @@ final class RegistryClient {
     private static final String LAYER = "application/vnd.oci.image.layer.v1.tar+";
     private static final String GZIP_MAGIC = "1f8b08";
     private static final String ZSTD_MAGIC = "28b52ffd";
-    private static final Duration CONNECT = Duration.ofSeconds(3);
+    private static final Duration CONNECT = Duration.ofSeconds(10);
 
     /** The registry syncs a layer to disk before it responds. */
     private static final Duration SILENCE = Duration.ofMinutes(3);
 
     private final HttpUrl api;
-    private final OkHttpClient http = new OkHttpClient.Builder()
-            .proxy(Proxy.NO_PROXY)
-            .connectTimeout(CONNECT)
-            .readTimeout(SILENCE)
-            .writeTimeout(SILENCE)
-            .build();
+    private final OkHttpClient http;
 
     /** @param address the host and the port */
-    RegistryClient(String address) {
+    RegistryClient(String address, SocketFactory sockets) {
+        http = new OkHttpClient.Builder()
+                .socketFactory(sockets)
+                .proxy(Proxy.NO_PROXY)
+                .connectTimeout(CONNECT)
+                .readTimeout(SILENCE)
+                .writeTimeout(SILENCE)
+                .build();
         api = HttpUrl.get("http://" + address + "/v2/");
     }
 

@@ -1,18 +1,20 @@
 package aeterna.chaos.cluster.docker.testbed;
 
 import aeterna.chaos.archive.ImageArchive;
-import aeterna.chaos.cluster.docker.Addresses;
 import aeterna.chaos.cluster.docker.DockerEngine;
+import aeterna.chaos.cluster.docker.node.NetopsPipe;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageIds;
 import aeterna.chaos.model.testbed.ImageReference;
+import aeterna.chaos.process.EngineAddress;
 import aeterna.chaos.time.Timekeeper;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.io.FileUtils;
@@ -73,7 +76,7 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
                             .withNetworkMode(testbed)
                             .withBinds(new Bind(VOLUME, new Volume(MOUNT)))
                             .withPortBindings(
-                                    new PortBinding(Addresses.binding(engine.address(), ""), ExposedPort.tcp(PORT))))
+                                    new PortBinding(Ports.Binding.bindIp(EngineAddress.HERE), ExposedPort.tcp(PORT))))
                     .exec();
             engine.extract("start the registry", created.getId(), MOUNT, layout(root));
             engine.client().startContainerCmd(created.getId()).exec();
@@ -208,8 +211,19 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
         }
     }
 
+    /** The registry has no authentication, so its port stays on the loopback interface of a remote host too. */
     private RegistryClient client() {
-        return new RegistryClient(engine.address().host() + ":" + hostPort());
+        var address = EngineAddress.HERE + ":" + hostPort();
+        if (!engine.address().elsewhere()) {
+            return new RegistryClient(address, SocketFactory.getDefault());
+        }
+        var inside = engine.inspect(container())
+                .getNetworkSettings()
+                .getNetworks()
+                .get(testbed)
+                .getIpAddress();
+        return new RegistryClient(
+                address, new TunnelSockets(socket -> NetopsPipe.open(engine, testbed, inside + ":" + PORT, socket)));
     }
 
     private int hostPort() {
@@ -223,11 +237,6 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
                     "the testbed's registry (" + container() + ") is not running",
                     "Run `./chaos down` and `./chaos up` again.");
         }
-        // A port that is published on all addresses may have another number for IPv6.
-        var ours = Stream.of(bindings)
-                .filter(binding -> !"::".equals(binding.getHostIp()))
-                .findFirst()
-                .orElse(bindings[0]);
-        return Integer.parseInt(ours.getHostPortSpec());
+        return Integer.parseInt(bindings[0].getHostPortSpec());
     }
 }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
 
 class RegistryClientTest {
@@ -18,7 +19,7 @@ class RegistryClientTest {
         });
         server.start();
         try {
-            var registry = new RegistryClient("127.0.0.1:" + server.getAddress().getPort());
+            var registry = new RegistryClient("127.0.0.1:" + server.getAddress().getPort(), SocketFactory.getDefault());
 
             assertThat(registry.stored("sha256:abc")).isEmpty();
         } finally {
