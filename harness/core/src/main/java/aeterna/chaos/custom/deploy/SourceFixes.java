@@ -66,9 +66,7 @@ public final class SourceFixes {
                 .toList();
         if (source.isChart()) {
             return own.stream()
-                    .map(patch -> Optional.of(patch)
-                            .filter(any -> patches.size() == 1)
-                            .flatMap(new ValueSearch(source, source.earlierAmong(sources))::find)
+                    .map(patch -> value(new ValueSearch(source, source.earlierAmong(sources)), patch, patches)
                             .orElseGet(() -> new Explanation.SourceEdit(
                                     templates.getOrDefault(
                                             ManifestPatches.id(patch),
@@ -89,6 +87,18 @@ public final class SourceFixes {
                                         ManifestPatches.created(patch)
                                                 .document()
                                                 .strip()))));
+    }
+
+    private static Optional<Explanation.SourceEdit> value(
+            ValueSearch search, Explanation.ObjectPatch patch, List<Explanation.ObjectPatch> patches) {
+        if (patches.size() == 1) {
+            return search.find(patch);
+        }
+        var addsClaim = patches.size() == 2
+                && patches.stream()
+                        .anyMatch(other ->
+                                ManifestPatches.creates(other) && other.kind().equals("PersistentVolumeClaim"));
+        return addsClaim ? search.findPersistence(patch) : Optional.empty();
     }
 
     /** Kustomize applies its patches before its prefix, its suffix and its replica counts. */

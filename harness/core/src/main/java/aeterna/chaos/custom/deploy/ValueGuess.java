@@ -31,6 +31,15 @@ record ValueGuess(List<String> path, JsonNode value) {
                 .toList();
     }
 
+    /** The switches that are off, and whose path speaks of storage, such as {@code persistence.enabled}. */
+    static List<ValueGuess> ofPersistence(Map<List<String>, Yaml> known) {
+        return known.entrySet().stream()
+                .filter(value -> value.getValue().isFalse()
+                        && String.join(".", value.getKey()).matches("(?i).*(persist|storage|volume|pvc).*"))
+                .map(value -> new ValueGuess(value.getKey(), JsonNodeFactory.instance.booleanNode(true)))
+                .toList();
+    }
+
     /** Descends while the whole change lies in one field. A chart may expose any of these fields as a value. */
     private static void collect(
             String field, JsonNode before, JsonNode after, Map<List<String>, Yaml> known, List<ValueGuess> guesses) {

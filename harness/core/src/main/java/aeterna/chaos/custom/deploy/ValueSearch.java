@@ -2,8 +2,10 @@ package aeterna.chaos.custom.deploy;
 
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.manifest.HelmHooks;
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.KubernetesFields;
 import aeterna.chaos.manifest.ManifestJson;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
@@ -13,10 +15,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +54,47 @@ record ValueSearch(RenderedSource source, List<Yaml> earlier) {
         } catch (Problem unavailable) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Finds the switch with which the chart puts a claim where the patch does, and changes the claims of no other workload. The chart
+     * names and sizes its claim itself, so the objects cannot equal those of the patch.
+     */
+    Optional<Explanation.SourceEdit> findPersistence(Explanation.ObjectPatch patch) {
+        try {
+            var wanted = claimedPaths(
+                    new ManifestPatches(List.of(patch)).appliedTo(render(source.chart()), source.releaseNamespace()));
+            return ValueGuess.ofPersistence(knownValues()).stream()
+                    .limit(MOST_RENDERINGS)
+                    .filter(guess ->
+                            renderWith(guess).map(ValueSearch::claimedPaths).equals(Optional.of(wanted)))
+                    .findFirst()
+                    .map(guess -> new Explanation.SourceEdit(place(guess), guess.yaml()));
+        } catch (Problem unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Each workload's name with the mount paths of its claims. A chart may turn a Deployment into a StatefulSet. */
+    private static Set<List<String>> claimedPaths(List<Yaml> objects) {
+        var paths = new HashSet<List<String>>();
+        for (var workload : objects) {
+            var claims = Stream.concat(
+                            PodTemplates.spec(workload).stream()
+                                    .flatMap(pod -> pod.listAt("volumes").stream())
+                                    .filter(volume -> volume.has("persistentVolumeClaim"))
+                                    .map(volume -> volume.textAt("name")),
+                            workload.listAt("spec", "volumeClaimTemplates").stream()
+                                    .map(claim -> claim.textAt("metadata", "name")))
+                    .toList();
+            PodTemplates.containers(workload).stream()
+                    .flatMap(container -> container.listAt("volumeMounts").stream())
+                    .filter(mount -> claims.contains(mount.textAt("name")))
+                    .forEach(mount -> paths.add(List.of(
+                            KubeObjects.name(workload),
+                            mount.textAt("mountPath").orElse(""))));
+        }
+        return paths;
     }
 
     private List<Yaml> render(ManifestSource chart) {

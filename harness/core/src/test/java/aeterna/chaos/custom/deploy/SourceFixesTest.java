@@ -82,6 +82,44 @@ class SourceFixesTest {
     }
 
     @Test
+    void aNewClaimIsTheChartsPersistenceSwitch() {
+        programs.prints("helm show values", "volumePermissions: {enabled: false}\npersistence: {enabled: false}")
+                .when("helm template", call -> {
+                    var values = call.command().lastIndexOf("--values");
+                    var on = values > 0
+                            && Yaml.read(Path.of(call.command().get(values + 1)))
+                                    .isTrue("persistence", "enabled");
+                    return new Output(
+                            0, """
+                        {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {template: {spec: {
+                          containers: [{name: db, volumeMounts: [{name: data, mountPath: /data}]}], volumes: [{name: data, %s}]}}}}
+                        """.formatted(on ? "persistentVolumeClaim: {claimName: of-chart}" : "emptyDir: {}"), "");
+                });
+        var place = Yaml.parse("stack.yaml", "chart");
+        var chart = new ManifestSource(
+                SourceFormat.HELM, directory, List.of(), List.of(), Optional.empty(), List.of(), List.of(), place);
+        var source = RenderedSource.of(
+                new DeployStep.ApplyStep(place, Optional.of(chart)), "shop", "shop", programs, null, List.of());
+        var fix = new Explanation.Fix(
+                "",
+                List.of(
+                        new Explanation.ObjectPatch("v1", "PersistentVolumeClaim", "shop", "db-data", """
+                    [{"op": "add", "path": "", "value": {"apiVersion": "v1", "kind": "PersistentVolumeClaim"}}]"""),
+                        new Explanation.ObjectPatch("apps/v1", "StatefulSet", "shop", "db", """
+                    [{"op": "replace", "path": "/spec/template/spec/volumes/0",
+                      "value": {"name": "data", "persistentVolumeClaim": {"claimName": "db-data"}}}]""")));
+
+        var found = new SourceFixes(source)
+                .explain(
+                        objects -> new Explanation(List.of(), Optional.empty(), Optional.of(fix), List.of()),
+                        List.of());
+
+        assertThat(found.fix().orElseThrow().edits())
+                .extracting(Explanation.SourceEdit::yaml)
+                .containsExactly("persistence:\n  enabled: true");
+    }
+
+    @Test
     void withoutAValueTheTemplateIsNamed() throws IOException {
         assertThat(explain(SourceFormat.HELM, "minReadySeconds")
                         .fix()
