@@ -6,6 +6,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Formats durations, lists, percentages and exceptions for messages. */
@@ -35,8 +36,13 @@ public final class Words {
 
     /** The text with one full stop. A first word with digits or dashes is a name, and gets no capital letter. */
     public static String sentence(String text) {
+        return sentence(text, Set.of());
+    }
+
+    /** The same, where a first word among these names stays as it is too. */
+    public static String sentence(String text, Set<String> names) {
         var words = text.strip();
-        var capital = words.matches("(?s)[a-z]+[ :,].*");
+        var capital = words.matches("(?s)[a-z]+[ :,].*") && !names.contains(words.split("[ :,]", 2)[0]);
         return (capital ? Character.toUpperCase(words.charAt(0)) + words.substring(1) : words)
                 + (words.isEmpty() || words.matches("(?s).*[.!?]") ? "" : ".");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,12 @@ class WordsTest {
     })
     void formatsDurations(Duration duration, String words) {
         assertThat(Words.of(duration)).isEqualTo(words);
+    }
+
+    @Test
+    void aNameKeepsItsCaseAtTheStartOfASentence() {
+        assertThat(Words.sentence("web has no Ready pod", Set.of("web"))).startsWith("web ");
+        assertThat(Words.sentence("no pod of web is Ready", Set.of("web"))).startsWith("No ");
     }
 
     @Test

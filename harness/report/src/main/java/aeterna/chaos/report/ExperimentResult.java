@@ -7,6 +7,7 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Remark;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -89,19 +91,31 @@ public record ExperimentResult(
         var symptoms = deciding.isEmpty() && verdict != Verdict.HELD
                 ? Stream.of(history.judged().because())
                 : deciding.stream().map(ExperimentResult::symptom).distinct();
+        var names = names(history);
         return new ExperimentResult(
                 name(setting),
                 verdict,
                 series.asExpected(),
                 Measure.of(history),
-                symptoms.map(text -> Words.sentence(commands.complete(text))).toList(),
+                symptoms.map(text -> Words.sentence(commands.complete(text), names))
+                        .toList(),
                 remarks(history, deciding)
-                        .map(remark -> new Remark(remark.kind(), Words.sentence(commands.complete(remark.text()))))
+                        .map(remark ->
+                                new Remark(remark.kind(), Words.sentence(commands.complete(remark.text()), names)))
                         .distinct()
                         .toList(),
                 explanation,
                 VerdictConditions.notes(history),
                 new ResultRows(series, history, explanation, fixTried).all());
+    }
+
+    /** The names of the workloads. */
+    private static Set<String> names(History history) {
+        return Stream.concat(
+                        history.all(Entry.PodSeen.class).map(Entry.PodSeen::owner),
+                        history.all(RunEvent.ReplicasSeen.class).map(RunEvent.ReplicasSeen::workload))
+                .map(name -> name.replaceFirst(".*/", ""))
+                .collect(Collectors.toSet());
     }
 
     /** Without the rules for causes, only the fault itself is known. */

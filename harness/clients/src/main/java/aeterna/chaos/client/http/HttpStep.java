@@ -99,6 +99,7 @@ public record HttpStep(
     /** Its name in reports. A query may contain a token. */
     @Override
     public String toString() {
-        return method + " " + pathWithoutQuery().replace(TemplateEndpoint.ID, "{key}");
+        return method + " "
+                + pathWithoutQuery().replace(TemplateEndpoint.ID, "{key}").replace("${", "{");
     }
 }
