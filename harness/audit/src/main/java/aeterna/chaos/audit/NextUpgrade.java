@@ -2,6 +2,7 @@ package aeterna.chaos.audit;
 
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.NamespaceIndex;
+import aeterna.chaos.manifest.gitops.SyncRules;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -29,9 +30,9 @@ public final class NextUpgrade {
         }
     }
 
-    /** Adds an object that its controller deletes and creates again if an immutable field changes. */
-    public void addRecreated(Yaml object) {
-        recreated.add(object);
+    /** Adds the rules by which a controller updates the objects. It may replace one whose immutable field changes. */
+    public void addRules(List<Yaml> objects, SyncRules rules) {
+        objects.stream().filter(rules::forces).forEach(recreated::add);
     }
 
     /** The object in a second rendering of its chart. */

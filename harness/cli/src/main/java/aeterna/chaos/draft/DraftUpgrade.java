@@ -29,6 +29,7 @@ final class DraftUpgrade {
     static List<String> comments(List<RenderedSource> sources, Topology topology) {
         var upgrade = new NextUpgrade();
         for (var source : sources) {
+            source.step().part().ifPresent(part -> upgrade.addRules(source.objects(), part.rules()));
             source.step()
                     .source()
                     .filter(chart ->

@@ -10,6 +10,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.GitOps;
+import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.io.InputStream;
@@ -121,11 +122,13 @@ public final class InputReader {
                     target.attempt(
                             () -> target.addOverlay(files, overlay, require(renderer, files.name(overlay.file()))));
                     if (sharesBase) {
+                        target.addRulesOfFiles(files, 0);
                         renderer.ifPresent(helm -> target.addGitOps(files, helm, 0));
                         environments.add(target.input());
                         released.addAll(target.released);
                     }
                 }));
+        addRulesOfFiles(files, earlier);
         renderer.ifPresent(helm -> addGitOps(files, helm, earlier));
         // Charts come last, so that they see the CRDs of the other input.
         files.charts().forEach(chart -> attempt(() -> addChart(files, chart, require(renderer, chart.name()))));
@@ -177,19 +180,21 @@ public final class InputReader {
             var file = files.named(rendered.getOrDefault(owner.file(), owner.file()));
             var gitOps = new GitOps(files.checkout(file), renderer.programs(), inputs, path -> !files.covers(path));
             try {
-                for (var part : gitOps.parts(owner, file, written)) {
-                    var namespace = part.namespace().orElse(renderer.namespace());
-                    part
-                            .chart()
-                            .map(chart -> chart.render(
-                                    renderer.programs(),
-                                    namespace,
-                                    renderer.capabilities().after(objects),
-                                    part.place()))
-                            .orElse(part.objects())
-                            .stream()
-                            .filter(ArgoHooks::isSynced)
-                            .forEach(object -> addObject(KubeObjects.inNamespace(object, namespace)));
+                var before = objects.size();
+                gitOps.parts(owner, file, written).forEach(part -> addPart(part, renderer));
+                var added = List.copyOf(objects.subList(before, objects.size()));
+                // Argo CD renders a chart without a cluster, so lookup keeps nothing.
+                if (owner.is("Application", "kind")
+                        && !owner.has("spec", "ignoreDifferences")
+                        && added.stream().anyMatch(object -> object.is("Secret", "kind"))) {
+                    var again = new GitOps(
+                                    files.checkout(file), renderer.programs(), inputs, path -> !files.covers(path))
+                            .parts(owner, file, written);
+                    nextUpgrade.addRendering(
+                            added,
+                            again.stream()
+                                    .flatMap(part -> part.objects().stream())
+                                    .toList());
                 }
                 released.addAll(gitOps.localCharts());
                 objects.remove(owner);
@@ -199,6 +204,37 @@ public final class InputReader {
             } catch (Problem unavailable) {
                 skipped.add(owner.place() + ": " + KubeObjects.id(owner) + " was not rendered: "
                         + unavailable.getMessage());
+            }
+        }
+    }
+
+    private void addPart(GitOpsPart part, AuditRenderer renderer) {
+        var namespace = part.namespace().orElse(renderer.namespace());
+        var capabilities = renderer.capabilities().after(objects);
+        var before = objects.size();
+        part
+                .chart()
+                .map(chart -> chart.render(renderer.programs(), namespace, capabilities, part.place()))
+                .orElse(part.objects())
+                .stream()
+                .filter(ArgoHooks::isSynced)
+                .forEach(object -> addObject(KubeObjects.inNamespace(object, namespace)));
+        var added = objects.subList(before, objects.size());
+        nextUpgrade.addRules(added, part.rules());
+        part.chart()
+                .filter(chart -> chart.remote().isEmpty())
+                .ifPresent(chart -> SecondRendering.addTo(
+                        nextUpgrade, added, chart.helm(renderer.programs(), namespace, capabilities), chart.path()));
+    }
+
+    /** A Flux Kustomization may build a file that the audit reads directly, even if it is not among the input itself. */
+    private void addRulesOfFiles(InputFiles files, int earlier) {
+        for (var object : objects.subList(earlier, objects.size())) {
+            var file = files.named(rendered.getOrDefault(object.file(), object.file()))
+                    .normalize();
+            if ((object.is("Job", "kind") || object.isTrue("immutable")) && Files.isRegularFile(file)) {
+                attempt(() -> nextUpgrade.addRules(
+                        List.of(object), files.checkout(file).rulesFor(file)));
             }
         }
     }

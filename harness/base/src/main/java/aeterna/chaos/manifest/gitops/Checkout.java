@@ -109,16 +109,28 @@ public final class Checkout {
 
     /** The nearest Flux Kustomization elsewhere that builds this path, or something in it. */
     Optional<Yaml> parentOf(Path path) {
+        return built().keySet().stream()
+                .filter(one -> !Path.of(one.file()).startsWith(path))
+                .filter(one -> built.get(one).stream().anyMatch(inner -> inner.startsWith(path)))
+                .findFirst();
+    }
+
+    /** The rules of the nearest Flux Kustomization that builds this file. */
+    public SyncRules rulesFor(Path file) {
+        return new SyncRules(built().keySet().stream()
+                .filter(one -> built.get(one).contains(file))
+                .limit(1)
+                .toList());
+    }
+
+    private Map<Yaml, Set<Path>> built() {
         if (built == null) {
             built = new LinkedHashMap<>();
             objects("kustomize.toolkit.fluxcd.io/v")
                     .filter(GitOps::isKustomization)
                     .forEach(one -> built.put(one, builtBy(one)));
         }
-        return built.keySet().stream()
-                .filter(one -> !Path.of(one.file()).startsWith(path))
-                .filter(one -> built.get(one).stream().anyMatch(inner -> inner.startsWith(path)))
-                .findFirst();
+        return built;
     }
 
     boolean mentions(String text) {

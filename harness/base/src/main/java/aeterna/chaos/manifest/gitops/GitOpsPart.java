@@ -90,9 +90,14 @@ public record GitOpsPart(
                     .toList();
         }
 
-        Stream<Yaml> template(Programs programs, String namespace, ChartCapabilities capabilities, Yaml place) {
+        /** Helm with this chart's release and values. */
+        public HelmTemplate helm(Programs programs, String namespace, ChartCapabilities capabilities) {
             var all = Stream.concat(HelmTemplate.values(values, List.of()).stream(), options.stream());
-            var helm = new HelmTemplate(programs, release, namespace, all.toList(), capabilities);
+            return new HelmTemplate(programs, release, namespace, all.toList(), capabilities);
+        }
+
+        Stream<Yaml> template(Programs programs, String namespace, ChartCapabilities capabilities, Yaml place) {
+            var helm = helm(programs, namespace, capabilities);
             try {
                 var text = remote.map(helm::render).orElseGet(() -> helm.render(path));
                 return KubeObjects.flatten(place.parseGenerated(text)).stream().filter(Yaml::isMapping);

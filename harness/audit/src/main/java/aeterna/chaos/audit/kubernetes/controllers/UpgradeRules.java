@@ -10,6 +10,7 @@ import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.SecretText;
+import aeterna.chaos.manifest.gitops.SyncRules;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,7 @@ public final class UpgradeRules {
                 && !HelmHooks.isAnyHook(object)
                 && !ArgoHooks.isHook(object)
                 && !object.has("spec", "ttlSecondsAfterFinished")
+                && !SyncRules.NONE.forces(object)
                 && !manifests.nextUpgrade().recreates(object);
     }
 
