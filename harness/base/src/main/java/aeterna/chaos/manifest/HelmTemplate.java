@@ -82,12 +82,13 @@ public record HelmTemplate(
      * The options that give a chart its values.
      *
      * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
+     * @throws Problem if Helm would misread a file
      */
     public static List<String> values(List<Path> files, List<String> set) {
+        var checked = files.stream().map(ValuesFile::new).toList();
+        checked.forEach(ValuesFile::check);
         return Stream.concat(
-                        files.stream()
-                                .flatMap(file -> Stream.of(
-                                        "--values", file.toAbsolutePath().toString())),
+                        checked.stream().flatMap(file -> Stream.of("--values", file.argument())),
                         set.stream().flatMap(pair -> Stream.of("--set", pair)))
                 .toList();
     }

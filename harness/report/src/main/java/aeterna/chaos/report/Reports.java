@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * The reports directory, with one subdirectory per run. {@value #LATEST} is a symbolic link to the last run, or a file with its
@@ -20,6 +22,9 @@ import java.util.List;
  */
 public record Reports(Path path) {
     private static final String LATEST = "latest";
+
+    /** Less than the history and the report of one experiment need. */
+    private static final int LEAST_BYTES = 256 << 10;
 
     /** The names of all runs that have a history, newest name first. */
     public List<String> runs() {
@@ -39,17 +44,29 @@ public record Reports(Path path) {
         }
     }
 
-    /** Fails before the run, instead of after it, if the directory is not writable. */
+    /** Fails before the run, instead of after it, if the directory is not writable or its disk is full. */
     public void requireWritable() {
         var there = path.toAbsolutePath();
         while (there.getParent() != null && !Files.exists(there)) {
             there = there.getParent();
         }
+        var remedy = "another directory with --reports (Maven: -Dchaos.reports=DIR).";
         if (!Files.isDirectory(there) || !Files.isWritable(there)) {
             throw new Problem(
                     "cannot write reports to " + path + ": " + there
                             + (Files.isDirectory(there) ? " is read-only" : " is not a directory"),
-                    "Specify another directory with --reports (Maven: -Dchaos.reports=DIR).");
+                    "Specify " + remedy);
+        }
+        // Only a write shows a full disk reliably, because of quotas and reserved blocks.
+        var probe = there.resolve(".aeterna-chaos-" + UUID.randomUUID());
+        try (var file =
+                Files.newOutputStream(probe, StandardOpenOption.CREATE_NEW, StandardOpenOption.DELETE_ON_CLOSE)) {
+            file.write(new byte[LEAST_BYTES]);
+        } catch (IOException full) {
+            throw new Problem(
+                    "cannot write reports to " + path + ": " + full.getMessage(),
+                    "Free some space, or specify " + remedy,
+                    full);
         }
     }
 
