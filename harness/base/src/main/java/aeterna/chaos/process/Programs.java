@@ -25,6 +25,13 @@ public interface Programs {
     /** Runs a program to completion and buffers its output, which should be small. */
     Output capture(Invocation invocation);
 
+    /** The same, and passes on each line of its standard error. */
+    default Output capture(Invocation invocation, Consumer<String> errors) {
+        var output = capture(invocation);
+        output.err().lines().forEach(errors);
+        return output;
+    }
+
     /** Looks up a program as a shell would; empty if it is not found. */
     Optional<Path> find(String program);
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -26,6 +27,27 @@ import java.util.stream.Stream;
 public final class SystemPrograms implements Programs {
     /** The grace period between SIGTERM and SIGKILL. */
     private static final Duration GRACE = Duration.ofSeconds(3);
+
+    private static final int ERROR_LINES = 5;
+
+    /**
+     * Runs its arguments in a process group of their own, and kills that group when the standard input ends. Only this process has the
+     * other end of that pipe. Descriptor 4 keeps the standard error, so that the shell's reports of its jobs can be dropped.
+     */
+    private static final String SUPERVISOR = """
+        exec 3<&0 4>&2 2>/dev/null
+        set -m
+        "$@" </dev/null 2>&4 3<&- 4>&- &
+        program=$!
+        { read -r _; kill -KILL -- "-$program"; } <&3 >/dev/null 4>&- &
+        guard=$!
+        set +m
+        trap 'wait "$program"' TERM
+        wait "$program"
+        code=$?
+        kill -KILL "$guard"
+        exit "$code"
+        """;
 
     private final String searchPath;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
@@ -47,6 +69,11 @@ public final class SystemPrograms implements Programs {
 
     @Override
     public Output capture(Invocation invocation) {
+        return capture(invocation, line -> {});
+    }
+
+    @Override
+    public Output capture(Invocation invocation, Consumer<String> errors) {
         Process process = start(invocation, false);
         var out = new StringBuilder();
         var err = new StringBuilder();
@@ -57,8 +84,20 @@ public final class SystemPrograms implements Programs {
         var errReader = reading(
                 "errors of " + invocation.program(),
                 process.getErrorStream(),
-                line -> err.append(line).append('\n'));
-        int exitCode = await(process, invocation);
+                errors.andThen(line -> err.append(line).append('\n')));
+        int exitCode;
+        try {
+            exitCode = await(process, invocation);
+        } catch (Problem unfinished) {
+            join(errReader);
+            var lines = err.toString().strip().lines().toList();
+            var last = lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size());
+            throw last.isEmpty()
+                    ? unfinished
+                    : new Problem(
+                            unfinished.getMessage() + ". Its last output:\n  " + String.join("\n  ", last),
+                            unfinished.remedy());
+        }
         join(outReader);
         join(errReader);
         return new Output(
@@ -85,7 +124,22 @@ public final class SystemPrograms implements Programs {
         var command = new ArrayList<>(invocation.command());
         command.set(0, program.toString());
         var builder = new ProcessBuilder(command).redirectErrorStream(merged);
-        builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+        if (invocation.options().contains(Invocation.LaunchOption.DIES_WITH_PARENT)) {
+            command.addAll(
+                    0,
+                    List.of(
+                            find("bash").map(Path::toString).orElse("/bin/bash"),
+                            "-p",
+                            "-c",
+                            SUPERVISOR,
+                            "supervisor"));
+            builder.command(command);
+        } else {
+            builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+        }
+        if (invocation.options().contains(Invocation.LaunchOption.OWN_ENVIRONMENT)) {
+            builder.environment().clear();
+        }
         invocation.directory().ifPresent(folder -> builder.directory(folder.toFile()));
         builder.environment().putAll(invocation.environment());
         try {
@@ -94,7 +148,7 @@ public final class SystemPrograms implements Programs {
             return process;
         } catch (IOException notStarted) {
             throw new Problem(
-                    "'" + invocation + "' could not be started: " + notStarted.getMessage(),
+                    "'" + invocation.title() + "' could not be started: " + notStarted.getMessage(),
                     "Check that the program is installed correctly and that its working directory exists.",
                     notStarted);
         }
@@ -106,7 +160,7 @@ public final class SystemPrograms implements Programs {
                 Duration timeout = invocation.timeout().get();
                 if (!process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                     throw new Problem(
-                            "'" + invocation + "' did not finish within " + DurationText.of(timeout),
+                            "'" + invocation.title() + "' did not finish within " + DurationText.of(timeout),
                             "Run it manually to see where it hangs.");
                 }
             }
@@ -114,7 +168,7 @@ public final class SystemPrograms implements Programs {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw (CancellationException)
-                    new CancellationException("'" + invocation + "' was stopped before it finished")
+                    new CancellationException("'" + invocation.title() + "' was stopped before it finished")
                             .initCause(interrupted);
         } finally {
             if (process.isAlive()) {
@@ -127,7 +181,9 @@ public final class SystemPrograms implements Programs {
     /** Terminates a process tree. The descendants are listed first, because they cannot be found once their parent exits. */
     private static void end(Process process) {
         Collection<ProcessHandle> children = process.descendants().toList();
-        process.destroy();
+        // The handle leaves the pipes open. A supervisor would kill its program without a grace period if its input
+        // were closed.
+        process.toHandle().destroy();
         children.forEach(ProcessHandle::destroy);
         boolean interrupted = Thread.interrupted();
         try {

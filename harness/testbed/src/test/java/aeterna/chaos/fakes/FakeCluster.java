@@ -30,6 +30,7 @@ import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.testbed.Residue;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -158,6 +159,9 @@ public final class FakeCluster implements Cluster, PodProcesses {
                 name,
                 new NodeStatus(name, ready, ready ? "KubeletReady" : "Unknown", "", name + "-1", Map.of(), false, ""));
     }
+
+    /** Helm and commands need an existing file. */
+    public Path kubeconfig = Path.of("none");
 
     /** A testbed of this cluster and those machines, which publishes all ports. */
     public Testbed on(Machines machines) {

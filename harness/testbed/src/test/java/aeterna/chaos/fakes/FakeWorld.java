@@ -24,6 +24,8 @@ import aeterna.chaos.model.Zone;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.model.testbed.Machine.Power;
 import aeterna.chaos.time.Clock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,6 +86,14 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
 
     public final Set<String> unready = new TreeSet<>();
     public Path kubeconfig = Path.of("none");
+
+    /** Gives the testbed a kubeconfig in that directory, which Helm and commands need. */
+    public void writeKubeconfig(Path directory) throws IOException {
+        kubeconfig = Files.writeString(
+                directory.resolve("kubeconfig"),
+                "{current-context: only, contexts: [{name: only, context: {cluster: one, user: admin}}]}");
+    }
+
     public final FakeDisks disks = new FakeDisks(this);
 
     final Map<String, Power> power = new TreeMap<>();

@@ -68,7 +68,7 @@ record PublishingTestbed(FakeCluster cluster, Machines machines) implements Test
 
     @Override
     public Path kubeconfig() {
-        return Path.of("none");
+        return cluster.kubeconfig;
     }
 
     @Override

@@ -62,11 +62,11 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
 
     /** @param output receives each line that the command prints */
     void run(Testbed testbed, String namespace, Duration limit, Consumer<String> output) {
-        var invocation = new TestbedShell(testbed, step.directory(), namespace, limit).invocation(place().text());
+        var shell = new TestbedShell(testbed, step.directory(), namespace, limit);
         var last = new ArrayDeque<String>();
         String failure;
         try {
-            var exitCode = programs.run(invocation, line -> {
+            var exitCode = shell.run(programs, place().text(), line -> {
                 output.accept(line);
                 synchronized (last) {
                     last.add(line);
@@ -86,7 +86,8 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
             throw place().problem(
                             "the command failed (" + failure + ")"
                                     + (last.isEmpty() ? "" : ". Its last output:\n  " + String.join("\n  ", last)),
-                            "Fix the command, or raise its 'timeout' if it needs more time.");
+                            "Fix the command, or raise its 'timeout' if it needs more time."
+                                    + " It gets only the variables that it names: HOME=\"$HOME\" ./script.");
         }
     }
 }

@@ -97,7 +97,7 @@ class ChangesTest {
         world.add("web-1", "node-1", Map.of(), "ReplicaSet/web-5f");
         world.apply(WEB);
         world.apply(SECRET);
-        world.kubeconfig = write("kubeconfig", "contexts: [{name: only, context: {cluster: one, user: admin}}]");
+        world.writeKubeconfig(directory);
         write("same.yaml", WEB, SECRET);
         write("next.yaml", WEB.replace("web:1", "web:2"), SECRET.replace("hunter2", "hunter3"), MAP);
     }

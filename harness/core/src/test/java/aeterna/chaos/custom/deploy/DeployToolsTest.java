@@ -102,8 +102,7 @@ class DeployToolsTest {
     @BeforeEach
     void assemble() throws IOException {
         rig = new Rig(directory);
-        world.kubeconfig =
-                Files.writeString(directory.resolve("kubeconfig"), "{contexts: [{name: testbed, context: {}}]}");
+        world.writeKubeconfig(directory);
         world.storedObjects.beforeDelete = id -> record("delete", id);
         programs.when("sh -c", call -> {
             var text = call.command().get(2);

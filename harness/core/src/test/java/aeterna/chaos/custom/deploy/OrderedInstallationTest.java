@@ -94,6 +94,7 @@ class OrderedInstallationTest {
 
     @BeforeEach
     void setUp() throws IOException {
+        cluster.kubeconfig = Files.writeString(directory.resolve("kubeconfig"), "current-context: testbed");
         write("operator.yaml", OPERATOR);
         write("db.yaml", DATABASE);
         write("job.yaml", JOB);

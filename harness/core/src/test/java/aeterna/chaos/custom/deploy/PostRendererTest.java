@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,7 +36,7 @@ class PostRendererTest {
         var command = Invocation.of("sh", "-c", "exec \"$@\" <in.yaml", "sh").and(program.command());
         var output = new SystemPrograms(System.getenv("PATH"))
                 .capture(new Invocation(
-                        command.command(), Optional.of(directory), program.environment(), Optional.empty()));
+                        command.command(), Optional.of(directory), program.environment(), Optional.empty(), Set.of()));
         assertThat(output.ok()).as(output.err()).isTrue();
         return Yaml.parseAll("out", output.out());
     }

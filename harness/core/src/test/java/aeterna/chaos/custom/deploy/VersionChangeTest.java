@@ -87,7 +87,7 @@ class VersionChangeTest {
     @BeforeEach
     void assemble() throws IOException {
         rig = new Rig(directory);
-        world.kubeconfig = Files.writeString(directory.resolve("kubeconfig"), "contexts: []");
+        world.writeKubeconfig(directory);
     }
 
     private CustomManifests version(String name, String... objects) throws IOException {

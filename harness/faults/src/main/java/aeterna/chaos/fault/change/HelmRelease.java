@@ -73,11 +73,8 @@ public record HelmRelease(
     }
 
     /** Upgrades the release as a user would. Values of the earlier revision are not reused. */
-    void upgrade(HelmChart chart, String description) {
-        withChart(
-                changing("upgrade", name, "--description", description, "--reset-values")
-                        .and(waitOption(true)),
-                chart);
+    void upgrade(HelmChart chart) {
+        withChart(changing("upgrade", name, "--reset-values").and(waitOption(true)), chart);
     }
 
     /** Those options of {@code helm upgrade} that this Helm has. Like Flux, it ignores {@code --force} with server-side apply. */
@@ -136,11 +133,25 @@ public record HelmRelease(
         return helm(arguments).and(List.of("--timeout", timeout.toMillis() + "ms"));
     }
 
-    /** With the Secret driver, a release is removed with its namespace. */
+    /**
+     * Helm keeps the user's environment, for the logins to chart repositories. Its inherited variables would select another cluster or user
+     * in spite of KUBECONFIG. With the Secret driver, a release is removed with its namespace.
+     */
     private Invocation helm(String... arguments) {
-        return TestbedShell.against(testbed, Invocation.of("helm").and(List.of(arguments)))
+        var kubeconfig = testbed.kubeconfig().toAbsolutePath();
+        var helm = Invocation.of("helm")
+                .and(List.of(arguments))
                 .and(List.of("--namespace", namespace))
-                .with("HELM_DRIVER", "secret");
+                .with("KUBECONFIG", kubeconfig.toString())
+                .with(
+                        "HELM_KUBECONTEXT",
+                        Yaml.read(kubeconfig).get("current-context").text())
+                .with("HELM_DRIVER", "secret")
+                .with(Invocation.LaunchOption.DIES_WITH_PARENT);
+        for (var setting : List.of("APISERVER", "TOKEN", "CAFILE", "ASUSER", "ASGROUPS", "TLS_SERVER_NAME")) {
+            helm = helm.with("HELM_KUBE" + setting, "");
+        }
+        return helm;
     }
 
     private String run(Invocation command) {

@@ -10,7 +10,6 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -51,15 +50,10 @@ public record HelmUpgrade(HelmRelease release, HelmChart chart, ChangeScope scop
     public void perform(Timekeeper time) {
         ExpiringJobs.delete(release.testbed().cluster().objects(), scope.named());
         try {
-            release.upgrade(chart, description(release, from));
+            release.upgrade(chart);
         } catch (Problem failed) {
             throw isStored(from + 1) ? new StuckFault(failed.getMessage(), failed) : failed;
         }
-    }
-
-    private static String description(HelmRelease release, int from) {
-        return "Chaos experiment on " + release.namespace() + "/" + release.name() + ", revision " + from + ", cluster "
-                + release.testbed().cluster().uid();
     }
 
     /** Every upgrade makes a revision and runs its hooks, also one that changes nothing. */
@@ -113,7 +107,6 @@ public record HelmUpgrade(HelmRelease release, HelmChart chart, ChangeScope scop
 
     /** Returns to a revision, unless the upgrade never began or is already rolled back. A repeated attempt skips the hooks. */
     public static void rollBack(HelmRelease release, int to) {
-        endUpgrade(description(release, to));
         release.latest().filter(latest -> latest.number() > to).ifPresent(latest -> {
             var first = latest.number() == to + 1;
             if (first || !latest.deployed()) {
@@ -134,19 +127,6 @@ public record HelmUpgrade(HelmRelease release, HelmChart chart, ChangeScope scop
                 }
             }
         });
-    }
-
-    /** Helm outlives a harness that was killed, and would go on with the upgrade after the rollback. */
-    private static void endUpgrade(String description) {
-        ProcessHandle.allProcesses()
-                .filter(process -> process.info()
-                        .commandLine()
-                        .filter(line -> line.contains(" --description " + description + " "))
-                        .isPresent())
-                .filter(ProcessHandle::destroyForcibly)
-                .forEach(process -> process.onExit()
-                        .completeOnTimeout(process, 5, TimeUnit.SECONDS)
-                        .join());
     }
 
     /** Helm keeps them, but the stack is not steady while one is running or has failed. */

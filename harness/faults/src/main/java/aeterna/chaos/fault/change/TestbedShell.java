@@ -3,71 +3,75 @@ package aeterna.chaos.fault.change;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.Programs;
 import aeterna.chaos.process.SystemPrograms;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.apache.commons.io.FileUtils;
 
-/** Runs the user's shell commands on this machine, with the testbed's kubeconfig. */
+/** Runs the user's shell commands on this machine. Each gets its own copy of the testbed's kubeconfig, and an empty home directory. */
 public record TestbedShell(Testbed testbed, Path directory, String namespace, Duration timeout) {
-    /** The command with its directory, environment and time limit. */
-    public Invocation invocation(String command) {
-        return against(testbed, Invocation.of("sh", "-c", command))
-                .in(directory)
-                .with("CHAOS_TESTBED", testbed.name())
-                .with("CHAOS_NAMESPACE", namespace)
-                .atMost(timeout);
-    }
-
-    /** Points kubectl and Helm at the testbed. Inherited variables would select another cluster or user in spite of KUBECONFIG. */
-    static Invocation against(Testbed testbed, Invocation command) {
-        var pointed =
-                command.with("KUBECONFIG", testbed.kubeconfig().toAbsolutePath().toString());
-        for (var setting :
-                List.of("CONTEXT", "APISERVER", "TOKEN", "CAFILE", "ASUSER", "ASGROUPS", "TLS_SERVER_NAME")) {
-            pointed = pointed.with("HELM_KUBE" + setting, "");
-        }
-        return pointed;
+    /** Runs a command, passes on each line of its output, and returns its exit code. */
+    public int run(Programs programs, String command, Consumer<String> lines) {
+        return inScratch(command, false, invocation -> programs.run(invocation, lines));
     }
 
     /** Runs a command with the namespace as its default, and returns its exit code. A code above the given one is a failure. */
     public int run(String command, int highestCode) {
+        var output = inScratch(command, true, new SystemPrograms(System.getenv().getOrDefault("PATH", ""))::capture);
+        if (output.exitCode() > highestCode) {
+            throw new Problem(
+                    "`" + command + "` failed with exit code " + output.exitCode()
+                            + output.err()
+                                    .strip()
+                                    .lines()
+                                    .reduce((first, last) -> last)
+                                    .map(line -> ": " + line)
+                                    .orElse(""),
+                    "Fix the command.");
+        }
+        return output.exitCode();
+    }
+
+    private <T> T inScratch(String command, boolean inNamespace, Function<Invocation, T> runner) {
         try {
-            var context = Files.createTempFile("chaos-context", ".yaml");
+            var scratch = Files.createTempDirectory("aeterna-chaos-command");
             try {
-                Files.writeString(context, context());
-                var output = new SystemPrograms(System.getenv().getOrDefault("PATH", ""))
-                        .capture(invocation(command)
-                                .with(
-                                        "KUBECONFIG",
-                                        context
-                                                + File.pathSeparator
-                                                + testbed.kubeconfig().toAbsolutePath())
-                                .with("HELM_NAMESPACE", namespace));
-                if (output.exitCode() > highestCode) {
-                    throw new Problem(
-                            "`" + command + "` failed with exit code " + output.exitCode()
-                                    + output.err()
-                                            .strip()
-                                            .lines()
-                                            .reduce((first, last) -> last)
-                                            .map(line -> ": " + line)
-                                            .orElse(""),
-                            "Fix the command.");
+                var variables = new CommandEnvironment(System.getenv())
+                        .of(command, Files.createDirectory(scratch.resolve("home")));
+                var kubeconfig = Files.copy(testbed.kubeconfig(), scratch.resolve("kubeconfig"))
+                        .toString();
+                if (inNamespace) {
+                    kubeconfig =
+                            Files.writeString(scratch.resolve("context"), context()) + File.pathSeparator + kubeconfig;
+                    variables.put("HELM_NAMESPACE", namespace);
                 }
-                return output.exitCode();
+                variables.putAll(Map.of(
+                        "KUBECONFIG", kubeconfig, "CHAOS_TESTBED", testbed.name(), "CHAOS_NAMESPACE", namespace));
+                return runner.apply(new Invocation(
+                        List.of("sh", "-c", command),
+                        Optional.of(directory),
+                        variables,
+                        Optional.of(timeout),
+                        EnumSet.of(Invocation.LaunchOption.OWN_ENVIRONMENT, Invocation.LaunchOption.DIES_WITH_PARENT)));
             } finally {
-                Files.deleteIfExists(context);
+                FileUtils.deleteQuietly(scratch.toFile());
             }
-        } catch (IOException unwritable) {
-            throw new UncheckedIOException(unwritable);
+        } catch (IOException failed) {
+            throw new Problem(
+                    "cannot write to a temporary directory: " + failed.getMessage(), "Make it writable.", failed);
         }
     }
 

@@ -17,6 +17,7 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -48,8 +50,8 @@ class HelmUpgradeTest {
     private PreparedChange change;
 
     @BeforeEach
-    void deploy() {
-        world.kubeconfig = Path.of("kubeconfig");
+    void deploy(@TempDir Path directory) throws IOException {
+        world.writeKubeconfig(directory);
         store(SECRET.formatted("login", "old"));
         record(3, "deployed");
         programs.prints("helm get manifest", SECRET.formatted("login", "old"))
@@ -172,5 +174,19 @@ class HelmUpgradeTest {
         HelmUpgrade.rollBack(release, 3);
 
         assertThat(programs.commands("helm rollback web 3 --no-hooks=true")).hasSize(1);
+    }
+
+    @Test
+    void helmIsPinnedToTheTestbedAndDiesWithTheHarness() {
+        programs.forget();
+
+        release.uninstall();
+
+        assertThat(programs.invocations()).singleElement().satisfies(helm -> {
+            assertThat(helm.environment())
+                    .containsEntry("HELM_KUBECONTEXT", "only")
+                    .containsEntry("HELM_KUBEAPISERVER", "");
+            assertThat(helm.options()).contains(Invocation.LaunchOption.DIES_WITH_PARENT);
+        });
     }
 }

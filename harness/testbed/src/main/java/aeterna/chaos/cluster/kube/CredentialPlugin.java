@@ -113,7 +113,8 @@ final class CredentialPlugin {
                     StringUtils.defaultIfBlank(exec.getInstallHint(), "Install it, or add it to the PATH.")
                             .strip());
         }
-        var output = programs.capture(invocation);
+        // A login with a device code prints its instructions there, and then waits.
+        var output = programs.capture(invocation, System.err::println);
         var said = output.err().isBlank() ? "" : ": " + output.err().strip();
         if (!output.ok()) {
             throw failure("exited with code " + output.exitCode() + said, logIn());

@@ -19,6 +19,7 @@ final class ApiAccess implements AutoCloseable {
     private final Path file;
 
     private Optional<Cluster> connected = Optional.empty();
+    private String text = "";
 
     /**
      * @param read returns the text of the testbed's kubeconfig
@@ -33,20 +34,22 @@ final class ApiAccess implements AutoCloseable {
 
     synchronized Cluster cluster() {
         if (connected.isEmpty()) {
-            var text = read.get();
-            write(text);
+            text = read.get();
+            write();
             connected = Optional.of(connect.apply(text));
         }
         return connected.get();
     }
 
-    Path kubeconfig() {
+    /** The file is written again, because a tool that the user has pointed at it may have selected another cluster. */
+    synchronized Path kubeconfig() {
         cluster();
+        write();
         return file;
     }
 
     /** Readable by its owner alone: it holds the cluster's admin key. */
-    private void write(String text) {
+    private void write() {
         var folder = file.getParent();
         try {
             Files.createDirectories(folder);
