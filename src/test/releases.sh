@@ -1,5 +1,5 @@
 #!/bin/bash
-# Gates each release of src/test/releases against its reference, and scores the results. Needs Docker, Go, Python, patch, helm and kubectl.
+# Gates each release of src/test/releases against its reference, and scores the results. Needs Docker, Go, Python, git, patch, helm and kubectl.
 # Usage: releases.sh [NAME...]; all by default. Exits with 1 if a result is wrong, and otherwise with 3 if one is unproven.
 #        releases.sh --write DIRECTORY [NAME...] only writes DIRECTORY/NAME/reference and DIRECTORY/NAME/release.
 # CHAOS names the launcher, CHAOS_OPTIONS adds options to each run, and CHAOS_TESTBED names the testbed. The reports are in target/releases.
@@ -33,6 +33,14 @@ write() {
   derive "$1" "$files/base" "$2/reference"
   derive "$1" "$2/reference" "$2/release"
   echo "stack: $1" | tee -a "$2/reference/stack.yaml" >>"$2/release/stack.yaml"
+}
+
+# Usage: commit DIRECTORY. Makes its release the working tree of a repository, whose branch main is its reference.
+commit() {
+  git init --quiet --initial-branch main "$1/reference"
+  git -C "$1/reference" add --all
+  git -C "$1/reference" -c user.name=shop -c user.email=shop@example.test -c commit.gpgSign=false commit --quiet --message reference
+  mv "$1/reference/.git" "$1/release"
 }
 
 build_images() {
@@ -82,9 +90,14 @@ for name in "$@"; do
   rm -rf "${work:?}/$name" "${reports:?}/$name"
   write "$name" "$work/$name"
   mkdir -p "$reports/$name"
+  against=$work/$name/reference/stack.yaml
+  if grep -qx 'Against: git' "$files/cases/$name.patch"; then
+    commit "$work/$name"
+    against=main
+  fi
   running=$name began=$SECONDS code=0
   "$chaos" run --name "$CHAOS_TESTBED" --reports "$reports/$name" --stack "$work/$name/release/stack.yaml" \
-    --against "$work/$name/reference/stack.yaml" ${options[@]+"${options[@]}"} </dev/null >"$reports/$name/log" 2>&1 || code=$?
+    --against "$against" ${options[@]+"${options[@]}"} </dev/null >"$reports/$name/log" 2>&1 || code=$?
   echo "$code $((SECONDS - began))" >"$reports/$name/exit"
   remove_namespace
   python3 "$files/score.py" line "$reports" "$name"

@@ -31,8 +31,8 @@ class Result:
         # An upgrade that is HELD can fail the gate, and has a cause then.
         failed = [one for one in summary.get("scenarios", []) if one["verdict"] == "BROKEN" or self.code == 1]
         self.name = name
-        self.bad = labels["Gate"] == "stop"
-        self.expected = self.code == (1 if self.bad else 0)
+        self.bad = labels["Gate"] != "pass"
+        self.expected = self.code == {"pass": 0, "stop": 1, "unproven": 3}[labels["Gate"]]
         self.causes = sorted({one["cause"]["id"] for one in failed if one["cause"]})
         self.wrong = any(not self.bad or cause in labels["Wrong"].split() for cause in self.causes)
         self.unlabelled = not self.wrong and any(cause not in labels.get("Right", "").split() for cause in self.causes)

@@ -7,7 +7,9 @@ import aeterna.chaos.cli.help.HelpLayout;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.console.Console;
+import aeterna.chaos.custom.source.SourceCopy;
 import aeterna.chaos.format.Nearest;
+import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.model.Problem;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -40,6 +42,7 @@ public final class Main {
 
         var memory = MemoryGuard.install(Console.ofSystem().err());
         var cliContext = CliContext.ofProcess(arguments);
+        SourceCopy.removeAbandoned(BuildCache.of(cliContext.environment()).folder());
         System.exit(memory.exitCode(new Main(cliContext.console(), asked(cliContext, arguments)).run(arguments)));
     }
 

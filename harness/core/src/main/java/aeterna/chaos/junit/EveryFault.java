@@ -75,7 +75,11 @@ public final class EveryFault {
             var fault = aimed
                     .computeIfAbsent(
                             session.plan(),
-                            any -> deployed.resolve(selection.on(deployed, session.testbed()), () -> stack))
+                            any -> deployed.resolve(
+                                    selection
+                                            .knownAmong(deployed.on(session.testbed()))
+                                            .on(deployed, session.testbed()),
+                                    () -> stack))
                     .stream()
                     .filter(one -> faults.experimentName(one).equals(name))
                     .findFirst()

@@ -34,6 +34,7 @@ import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.stackfile.ServiceObjectives;
 import aeterna.chaos.stackfile.ServiceRef;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.stackfile.UserWork;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Workload;
 import java.util.List;
@@ -205,14 +206,37 @@ public final class OwnStack extends ComponentStack {
     /** The same for an experiment that has its own promises. */
     @API(status = INTERNAL)
     public Workload clients(ServiceObjectives objectives) {
+        return clients(objectives, file.userWork(), component().clientSide().clients());
+    }
+
+    /** The same on a testbed, without the named clients, loads and checks. */
+    @API(status = INTERNAL)
+    public Workload clientsWithout(Set<String> removed, ServiceObjectives objectives) {
+        var work = file.userWork();
+        var kept = work.clients().stream()
+                .filter(client -> !removed.contains(client.name()))
+                .toList();
+        return clients(
+                objectives,
+                new UserWork(
+                        kept,
+                        work.loads().stream()
+                                .filter(load -> !removed.contains(load.name()))
+                                .toList(),
+                        work.checks().stream()
+                                .filter(check -> !removed.contains(check.name()))
+                                .toList()),
+                ((NodePortClients) component().clientSide()).clientsWithout(removed));
+    }
+
+    private Workload clients(ServiceObjectives objectives, UserWork work, Workload builtIn) {
         var containers = new UserWorkloads(
-                file.userWork(),
+                work,
                 settings().testbed(),
                 file.namespace(),
                 imageIds,
                 settings().clock());
-        var clients = containers.with(
-                component().clientSide().clients(), file.promises().noDataLoss());
+        var clients = containers.with(builtIn, file.promises().noDataLoss());
         return objectives.consistency().clients().isEmpty()
                 ? clients
                 : new ConsistencyWorkloads(clients, objectives.consistency(), file, this::endpoint, containers);

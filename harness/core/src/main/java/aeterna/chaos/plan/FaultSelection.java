@@ -83,6 +83,16 @@ public record FaultSelection(List<String> names, boolean all) {
         }
     }
 
+    /** The same selection for another version, which offers these faults. */
+    public FaultSelection knownAmong(List<AimedFault> aimed) {
+        var known = namesOf(aimed);
+        var kept = names.stream()
+                .filter(name -> known.contains(name.replaceFirst("\\[\\d+]$", "")))
+                .toList();
+        // No names would select the default faults.
+        return new FaultSelection(kept.isEmpty() && !names.isEmpty() ? List.of(UpgradePlan.NAME) : kept, all);
+    }
+
     /** To define an experiment is to ask for it. */
     private boolean isRequested(AimedFault fault) {
         return !names.isEmpty() || fault.declared();

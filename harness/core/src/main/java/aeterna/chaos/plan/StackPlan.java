@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -67,12 +68,34 @@ public interface StackPlan {
     /** Builds or pulls the stack's images, and returns them by name. */
     Map<String, Image> ensureImages(Profile profile, Progress progress);
 
+    /** The same, with those that only an upgrade or a rollback to this version runs. */
+    default Map<String, Image> withUpgradeImages(Map<String, Image> images, Progress progress) {
+        return images;
+    }
+
+    /** Where the images come from, given the user's choice. */
+    default ImageOrigins imageOrigins(FlavourChoice choice) {
+        var named = new TreeMap<String, String>();
+        choice.images().forEach((name, reference) -> named.put(Image.UPSTREAM_PREFIX + name, reference));
+        return new ImageOrigins(Map.of(), named, Set.of());
+    }
+
     /** The add-ons that the stack may use. */
     Set<AddOn> addOns(Profile profile);
+
+    /** What a resumed run and the other shards must share with a build. Two machines that build one commit get different images. */
+    default String identify(String build) {
+        return build;
+    }
 
     /** How the stack uses the images from {@link #ensureImages}. */
     default ImageUse imageUse(Map<String, Image> images) {
         return new ImageUse(images.values(), Set.of(), true);
+    }
+
+    /** How an upgrade or a rollback to this version uses the images from {@link #withUpgradeImages}. */
+    default ImageUse upgradeImageUse(Map<String, Image> images) {
+        return imageUse(images);
     }
 
     /** What is deployed with the images from {@link #ensureImages}. */

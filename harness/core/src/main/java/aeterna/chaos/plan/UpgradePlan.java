@@ -2,12 +2,9 @@ package aeterna.chaos.plan;
 
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.VersionStep;
-import aeterna.chaos.model.Progress;
-import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stackfile.StackFile;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,9 +19,17 @@ public interface UpgradePlan {
     /** Why these versions cannot be upgraded in place; it continues a sentence after "because". */
     Optional<String> obstacle();
 
-    /** Builds or pulls the images that only the upgrade runs, such as those of its hooks. */
-    default Collection<Image> furtherImages(Progress progress) {
+    /** What the user has left out of the upgrade, one line each. */
+    default List<String> leftOut() {
         return List.of();
+    }
+
+    /** Whether a step deploys the image with that key, which is one of either version. */
+    boolean deploys(String image);
+
+    /** Whether its hooks and commands are known to do the same in both versions. */
+    default boolean runsSameTasks() {
+        return false;
     }
 
     /** Whether the upgrade runs something that the manifests do not show. */

@@ -80,6 +80,13 @@ final class ExperimentTrials {
     }
 
     private boolean useful(int round, StackVersion version, boolean gateFailed) {
+        if (version == StackVersion.REFERENCE
+                && rules.policy()
+                        .reference()
+                        .filter(trials -> trials.runs(name))
+                        .isEmpty()) {
+            return false;
+        }
         if (!rules.sequential()) {
             return round <= rules.fixed();
         }
@@ -145,7 +152,7 @@ final class ExperimentTrials {
     private void judge() {
         var policy = rules.policy()
                 .reference()
-                .map(reference -> rules.policy().against(reference.name(), attempts.get(StackVersion.REFERENCE)))
+                .map(reference -> rules.policy().against(reference.with(attempts.get(StackVersion.REFERENCE))))
                 .orElse(rules.policy());
         var all = Series.of(ofRelease());
         doubts = all.stream().flatMap(series -> policy.doubts(series).stream()).toList();

@@ -1,9 +1,11 @@
 package aeterna.chaos.rounds;
 
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.ReferenceTrials;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How many trials a gated run may spend.
@@ -14,6 +16,14 @@ import java.util.Optional;
  */
 public record RoundRules(
         GatePolicy policy, int fixed, Optional<Duration> trialBudget, Optional<Duration> budget, boolean repeatVoid) {
+    /** The same rules, with experiments that run on the release alone. */
+    public RoundRules withUnpaired(Set<String> experiments) {
+        var paired = policy.reference()
+                .map(trials -> policy.against(
+                        new ReferenceTrials(trials.name(), trials.histories(), trials.upgrade(), experiments)));
+        return new RoundRules(paired.orElse(policy), fixed, trialBudget, budget, repeatVoid);
+    }
+
     boolean sequential() {
         return trialBudget.isPresent();
     }

@@ -1,6 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.check.BlindSpots;
+import aeterna.chaos.check.BuildWitness;
 import aeterna.chaos.check.ReleaseMeter;
 import aeterna.chaos.check.ServiceMeter;
 import aeterna.chaos.cluster.Testbed;
@@ -512,8 +513,8 @@ final class Attempt {
 
     Result judge() {
         recorder.record(new Entry.PhaseBegan(time.nanos(), Phase.JUDGE));
+        var judgement = judgement();
         var history = recorder.history();
-        var judgement = experiment.judge(history);
         ServiceMeter.of(history)
                 .ifPresent(levels -> recorder.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
         ReleaseMeter.of(history, experiment.promises(), time.nanos()).forEach(recorder::record);
@@ -541,6 +542,13 @@ final class Attempt {
         }
         return new Result(
                 judgement.verdict(), judgement.because(), judgement.findings(), recorder.history(), steps.cause());
+    }
+
+    private Judgement judgement() {
+        var judgement = experiment.judge(recorder.history());
+        var objection = BuildWitness.objection(recorder.history(), judgement.verdict(), time.nanos());
+        objection.ifPresent(recorder::record);
+        return objection.isEmpty() ? judgement : experiment.judge(recorder.history());
     }
 
     /** An upgrade that keeps its promises can still fail the gate. By default, that takes a disruption of a tenth of the limit. */

@@ -204,6 +204,13 @@ public final class Experiment {
         return with(next -> next.observers = List.of(additional));
     }
 
+    /** The same experiment with one more observer. */
+    @API(status = INTERNAL)
+    public Experiment alsoWatchedBy(Observer observer) {
+        var all = Stream.concat(observers().stream(), Stream.of(observer)).toList();
+        return with(next -> next.observers = all);
+    }
+
     /**
      * The timeout of each wait in the attempt, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
      * or a minute more than the promised recovery time if that is longer. But clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.

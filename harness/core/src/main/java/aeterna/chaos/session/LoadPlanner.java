@@ -42,9 +42,15 @@ final class LoadPlanner {
         }
         // A release that needs more CPU than its reference must not get less load for that.
         if (trials.against().isPresent() && deployed == StackVersion.RELEASE) {
+            // The reference has had its turn since, unless it lacks the experiment.
+            var waited = attemptsAt(scenario, version)
+                    .anyMatch(own -> own.metShortageWith(ShortageResponse.AWAIT_REFERENCE));
             return last(attemptsAt(scenario, StackVersion.REFERENCE))
                     .map(reference -> level(setting, reference.fittedPercent(), ShortageResponse.PROCEED))
-                    .orElseGet(() -> level(setting, ExperimentConditions.FULL_RATE, ShortageResponse.AWAIT_REFERENCE));
+                    .orElseGet(() -> level(
+                            setting,
+                            ExperimentConditions.FULL_RATE,
+                            waited ? ShortageResponse.PROCEED : ShortageResponse.AWAIT_REFERENCE));
         }
         int percent = last(attemptsAt(scenario, version))
                 .map(own -> own.fittedPercent() / (own.metShortageWith(ShortageResponse.LOWER) ? 2 : 1))

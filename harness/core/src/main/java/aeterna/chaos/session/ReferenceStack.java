@@ -1,6 +1,9 @@
 package aeterna.chaos.session;
 
 import aeterna.chaos.console.Console;
+import aeterna.chaos.custom.source.ChartDependencies;
+import aeterna.chaos.custom.source.GitRepository;
+import aeterna.chaos.custom.source.GitRevision;
 import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -11,25 +14,31 @@ import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.report.RoundsFile;
-import aeterna.chaos.session.parts.GitRevision;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.wiring.RunRequest;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The version that {@code --against} names, read and checked without Docker.
  *
  * @param revision the copy that it was read from; empty for a stack file or a chart
+ * @param changes the files in which the working tree differs from that copy
+ * @param removed the selected experiments that the release no longer has
  */
 public record ReferenceStack(
-        RoundsFile.MeasuredReference identity, StackRequest request, StackPlan plan, Optional<GitRevision> revision)
+        RoundsFile.MeasuredReference identity,
+        StackRequest request,
+        StackPlan plan,
+        Optional<GitRevision> revision,
+        Optional<ChangedFiles> changes,
+        Set<String> removed)
         implements AutoCloseable {
     /** Throws a {@link Problem} if it is unknown or invalid, or cannot be compared with the release. */
     public static ReferenceStack read(
@@ -46,31 +55,27 @@ public record ReferenceStack(
                 .map(custom -> Path.of(custom.file().location()))
                 .or(() -> chart.map(ReleaseChart::path))
                 .map(path -> path.toAbsolutePath().normalize());
-        var isPath = new File(wanted.source()).isFile() || new File(wanted.source(), "Chart.yaml").isFile();
-        if (isPath && described.isEmpty()) {
+        var revision = revision(
+                wanted.source(),
+                described
+                        .map(path -> Files.isDirectory(path) ? path : path.getParent())
+                        .orElse(run.home()),
+                programs,
+                environment);
+        if (revision.isEmpty() && described.isEmpty()) {
             throw new Problem(
                     "--against names the file " + wanted.source() + ", but this run tests the built-in stack",
                     "Add --stack FILE or --chart PATH, or specify a git revision.");
         }
-        var revision = isPath
-                ? Optional.<GitRevision>empty()
-                : Optional.of(GitRevision.export(
-                        wanted.source(),
-                        described
-                                .map(path -> Files.isDirectory(path) ? path : path.getParent())
-                                .orElse(run.home()),
-                        BuildCache.of(environment).folder(),
-                        programs));
         var identity = identity(wanted.source(), revision);
         try {
             var home = described.isPresent()
                     ? run.home()
                     : revision.orElseThrow().copyOf(run.home().resolve("stack")).getParent();
             var request = described
-                    .map(path -> revision.map(copy -> copy.copyOf(path)).orElseGet(() -> Path.of(wanted.source())))
                     .map(path -> chart.isPresent()
-                            ? otherChart(run.stack(), path, wanted.values())
-                            : custom(run.stack(), path))
+                            ? otherChart(run.stack(), chart(wanted.source(), path, revision), wanted.values())
+                            : custom(run.stack(), wanted.source(), revision))
                     .orElseGet(() -> builtIn(run.stack(), home))
                     .withImages(wanted.images());
             var context = Harness.of(run, programs, environment).planContext();
@@ -79,13 +84,72 @@ public record ReferenceStack(
                     request.flavours(),
                     request.own(),
                     request.experiments().map(ExperimentsRequest::file));
-            var reference = new ReferenceStack(identity, request, plan, revision);
-            reference.requireComparable(run, release);
-            return reference;
+            requireComparable(run, request, plan);
+            var unpaired = UnpairedExperiments.of(run, release, plan);
+            var inputs = Stream.of(run.stack(), request)
+                    .flatMap(ReferenceStack::inputs)
+                    .toList();
+            return new ReferenceStack(
+                    new RoundsFile.MeasuredReference(identity.name(), identity.id(), unpaired.ofRelease()),
+                    request,
+                    plan,
+                    revision,
+                    revision.map(copy ->
+                            ChangedFiles.of(copy, inputs, run.report().reports().path())),
+                    unpaired.removed());
         } catch (Problem invalid) {
             revision.ifPresent(GitRevision::close);
             throw named(invalid, identity, revision);
         }
+    }
+
+    /** Empty for a stack file or a chart. A revision comes first, because a program that is called main must not hide the branch. */
+    private static Optional<GitRevision> revision(
+            String source, Path within, Programs programs, Map<String, String> environment) {
+        var isPath = new File(source).isFile() || new File(source, "Chart.yaml").isFile();
+        var repository = GitRepository.around(within, programs);
+        var commit = repository.flatMap(found -> found.commit(source));
+        if (commit.isPresent()) {
+            return Optional.of(GitRevision.export(
+                    repository.orElseThrow(),
+                    commit.get(),
+                    BuildCache.of(environment).folder()));
+        }
+        if (isPath) {
+            return Optional.empty();
+        }
+        throw repository
+                .map(
+                        found -> new Problem(
+                                "unknown revision '" + source + "': it is neither a stack file nor a commit of "
+                                        + found.root(),
+                                "Check its spelling, or fetch it: `git fetch origin BRANCH:refs/remotes/origin/BRANCH`. In GitHub Actions, set fetch-depth: 0 for actions/checkout."))
+                .orElseGet(
+                        () -> new Problem(
+                                "--against '" + source + "' is not a file, and git finds no repository at " + within,
+                                "Specify another stack file, or keep the stack in a git repository that `git status` can read."));
+    }
+
+    /** The files that describe a version, apart from manifests and charts. */
+    private static Stream<Path> inputs(StackRequest stack) {
+        var file = stack.own().map(CustomRequest::file);
+        return Stream.of(
+                        file.map(own -> Path.of(own.location())).stream(),
+                        file.flatMap(StackFile::source).stream()
+                                .flatMap(deploy -> deploy.localSources().stream())
+                                .flatMap(source -> source.values().stream()),
+                        stack
+                                .experiments()
+                                .map(added -> Path.of(added.file().section().file()))
+                                .stream(),
+                        stack.flavours().chart().stream().flatMap(chart -> chart.values().stream()))
+                .flatMap(paths -> paths);
+    }
+
+    private static Path chart(String source, Path ofRelease, Optional<GitRevision> revision) {
+        var chart = revision.map(copy -> copy.copyOf(ofRelease)).orElseGet(() -> Path.of(source));
+        revision.ifPresent(copy -> new ChartDependencies(copy).complete(chart));
+        return chart;
     }
 
     private static RoundsFile.MeasuredReference identity(String source, Optional<GitRevision> revision) {
@@ -99,9 +163,13 @@ public record ReferenceStack(
                         source, Path.of(source).normalize().toString()));
     }
 
-    private static StackRequest custom(StackRequest release, Path file) {
+    private static StackRequest custom(StackRequest release, String source, Optional<GitRevision> revision) {
+        var experiments = release.experiments().map(ExperimentsRequest::file);
         return StackRequest.own(
-                StackFile.read(file, release.experiments().map(ExperimentsRequest::file)),
+                revision.map(copy -> new RevisionStackFile(
+                                        copy, release.own().orElseThrow().file(), experiments)
+                                .read())
+                        .orElseGet(() -> StackFile.read(Path.of(source), experiments)),
                 release.own().orElseThrow().faults(),
                 release.steadyWithin(),
                 release.keep());
@@ -127,7 +195,7 @@ public record ReferenceStack(
         });
     }
 
-    private void requireComparable(RunRequest run, StackPlan release) {
+    private static void requireComparable(RunRequest run, StackRequest request, StackPlan plan) {
         requireDeployable(request);
         plan.validate();
         Map.of("timers", TestbedDefaults.TIMERS, "topology", TestbedDefaults.TOPOLOGY)
@@ -140,42 +208,6 @@ public record ReferenceStack(
                                 "Both versions run on one testbed. Give them the same " + key + ".");
                     }
                 });
-        // Java scenarios are the same code for both versions.
-        if (run.planned().isEmpty()) {
-            requireSameExperiments(experiments(run, release), experiments(run, plan));
-        }
-    }
-
-    private static Map<String, String> experiments(RunRequest run, StackPlan plan) {
-        var faults = plan.faults();
-        var byName = new TreeMap<String, String>();
-        run.faultSelection()
-                .planned(faults, run.testbed().topology())
-                .forEach(fault -> byName.put(
-                        fault.name(),
-                        fault.spec()
-                                + faults.hold(fault).map(hold -> ", " + hold).orElse("")));
-        return byName;
-    }
-
-    private static void requireSameExperiments(Map<String, String> release, Map<String, String> reference) {
-        var differences = new ArrayList<String>();
-        release.forEach((name, fault) -> {
-            if (!reference.containsKey(name)) {
-                differences.add("only the release has " + name);
-            } else if (!reference.get(name).equals(fault)) {
-                differences.add(
-                        name + " is " + fault + " in the release, and " + reference.get(name) + " in the reference");
-            }
-        });
-        reference.keySet().stream()
-                .filter(name -> !release.containsKey(name))
-                .forEach(name -> differences.add("only the reference has " + name));
-        if (!differences.isEmpty()) {
-            throw new Problem(
-                    "the two versions have different experiments:\n  " + String.join("\n  ", differences),
-                    "Select by name the experiments that are the same in both, and run the others without --against.");
-        }
     }
 
     /** Pulls or builds its images. */
@@ -190,24 +222,19 @@ public record ReferenceStack(
                             "Add --against-image " + name + "=REFERENCE.");
                 }
             }
-            return new ResolvedVersion(request, plan, images);
+            return new ResolvedVersion(request, plan, images).forUpgrade(progress);
         } catch (Problem unavailable) {
             throw named(unavailable);
         }
     }
 
-    /** Says in what the versions differ, and warns if they do not. */
+    /** Says in what the versions differ. */
     public void announce(ResolvedVersion release, ResolvedVersion reference, Console console) {
         var manifests = release.contents().sameAs(reference.contents());
         var images = release.builds().equals(reference.builds());
         var line = "the reference " + identity.name() + " has " + (manifests ? "the same" : "other") + " manifests and "
                 + (images ? "the same" : "other") + " images";
-        if (manifests && images) {
-            console.warn(line + " as the release, so the stack is compared with itself."
-                    + " To compare two builds, use --image and --against-image");
-        } else {
-            console.out().println(Words.sentence(line));
-        }
+        console.out().println(Words.sentence(line));
     }
 
     /** The same problem, attributed to the reference. */

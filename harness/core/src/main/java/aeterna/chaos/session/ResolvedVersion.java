@@ -2,7 +2,9 @@ package aeterna.chaos.session;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Explanation.ObjectPatch;
+import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.ImageOrigins;
 import aeterna.chaos.plan.StackContents;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.session.parts.VersionRemoval;
@@ -28,6 +30,15 @@ public record ResolvedVersion(StackRequest request, StackPlan plan, Map<String, 
         return images.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, image -> image.getValue().id()));
+    }
+
+    ImageOrigins origins() {
+        return plan.imageOrigins(request.flavours());
+    }
+
+    /** A copy with the images that only an upgrade or a rollback to it runs. */
+    public ResolvedVersion forUpgrade(Progress progress) {
+        return new ResolvedVersion(request, plan, plan.withUpgradeImages(images, progress));
     }
 
     VersionRemoval removal() {

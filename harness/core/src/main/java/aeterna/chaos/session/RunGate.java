@@ -81,8 +81,8 @@ public record RunGate(GatePolicy policy, Console console) {
         var rounds = RoundsFile.read(run.folder());
         var reference = RoundsFile.referenceTrials(run.folder());
         var rules = rounds.reference()
-                .map(named -> policy.against(
-                        new ReferenceTrials(named.name(), reference.histories(), rounds.upgradeExperiment())))
+                .map(named -> policy.against(new ReferenceTrials(
+                        named.name(), reference.histories(), rounds.upgradeExperiment(), named.unpaired())))
                 .orElse(policy);
         var unfinished = rounds.unfinished(run.histories());
         var lacking = new ArrayList<>(run.incomplete());
@@ -93,8 +93,17 @@ public record RunGate(GatePolicy policy, Console console) {
                 lacking.add(name + ": " + why);
             }
         });
-        var result =
-                rules.compare(run.histories(), scope).and(List.of(), lacking).without(notTested(rounds, scope));
+        var untested = rounds.upgrade().map(RoundsFile.UpgradeState::unproven).orElse(List.of());
+        untested.forEach(line -> lacking.add("not tested: " + line));
+        // A run that ended before it had a testbed has only the history that says so.
+        var decidedEarly = rounds.upgrade()
+                        .filter(state -> state.unchanged() || !untested.isEmpty())
+                        .isPresent()
+                && run.histories().stream().allMatch(RunRecord::isWithoutTestbed);
+        var measured = decidedEarly
+                ? GateResult.unmeasured(rounds.reference().orElseThrow().name())
+                : rules.compare(run.histories(), scope);
+        var result = measured.and(List.of(), lacking).without(notTested(rounds, scope));
         if (rounds.upgrade().filter(RoundsFile.UpgradeState::othersPending).isPresent()) {
             var others = List.of("the other experiments, because the run ended with the upgrade");
             result = result.worse().isEmpty() ? result.and(List.of(), others) : result.without(others);
@@ -108,7 +117,10 @@ public record RunGate(GatePolicy policy, Console console) {
                         !unfinished.isEmpty() && !unfinished.containsKey(series.scenario()) && rules.passes(series))
                 .map(Series::scenario)
                 .toList();
-        var lacksEvidence = result.worse().isEmpty() && !result.unproven().isEmpty();
+        // Further trials would not test what was left out.
+        var lacksEvidence = untested.isEmpty()
+                && result.worse().isEmpty()
+                && !result.unproven().isEmpty();
         var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();
         new GateText(console.layout()).of(result, proven, next).forEach(console.out()::println);
         return result;

@@ -5,6 +5,7 @@ import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
@@ -17,18 +18,22 @@ import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.session.testbed.ExistingClusterRun;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.RunRequest;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What a run stores about its trials: one history for each version, and the setting with which each trial begins. */
 public final class RunRecord {
     static final DateTimeFormatter RUN_NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
+
+    private static final String NO_TESTBED = "none";
 
     private final RunRequest request;
     private final StackUnderTest tested;
@@ -145,13 +150,48 @@ public final class RunRecord {
     }
 
     void recordLostTestbed(String scenario, Trial trial, String because) {
+        recordVoid(setting(setting(scenario), trial), Reason.TESTBED_LOST, "the testbed was lost: " + because);
+    }
+
+    private void recordVoid(Setting setting, Reason reason, String because) {
         var now = time.nanos();
-        var setting = setting(setting(scenario), trial);
         try (var recording = histories.begin(new Entry.Began(
                 now, time.wallTime(), setting, "(not started)", "nothing", Hold.oneShot(), List.of()))) {
-            recording.record(
-                    new Entry.Judged(now, Verdict.VOID, "the testbed was lost: " + because, Reason.TESTBED_LOST));
+            recording.record(new Entry.Judged(now, Verdict.VOID, because, reason));
         }
+    }
+
+    /** Records an experiment that is not run, and needs no testbed. A report needs a history. */
+    void recordWithoutTestbed(String scenario, Expectation expected, Reason reason, String because) {
+        var setting = new Setting(
+                folder().name(),
+                scenario,
+                Trial.ONLY,
+                seed,
+                NO_TESTBED,
+                "",
+                request.stack().profile().name(),
+                new TreeMap<>(),
+                expected,
+                List.of(),
+                "",
+                new ExperimentConditions(
+                        "",
+                        Duration.ZERO,
+                        Duration.ZERO,
+                        List.of(),
+                        request.stack().own().orElseThrow().file().location(),
+                        ""),
+                Stream.concat(
+                                SuggestedCommands.ofProcess(request.commandOptions()).options().stream(),
+                                request.trials().against().orElseThrow().options().stream())
+                        .toList(),
+                "");
+        recordVoid(setting, reason, because);
+    }
+
+    static boolean isWithoutTestbed(History history) {
+        return history.began().setting().provider().equals(NO_TESTBED);
     }
 
     public void close() {

@@ -5,8 +5,10 @@ import aeterna.chaos.manifest.VersionPair;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
+import aeterna.chaos.observe.BuildWatch;
 import aeterna.chaos.observe.PodInspection;
 import aeterna.chaos.observe.UsageWatch;
 import aeterna.chaos.report.RunDirectory;
@@ -291,7 +293,17 @@ public final class ScenarioRuns {
                 StackObservers.of(setup.testbed(), stack, setup.plan().otherNamespaces(), experiment.promises(), time);
         var namespaces = Stream.concat(Stream.of(stack.namespace()), setup.plan().otherNamespaces().stream())
                 .toList();
-        var usage = request.trials().against().map(any -> new UsageWatch(setup.testbed(), namespaces, time));
+        var ofVersions = request.trials().against().isEmpty()
+                ? Stream.<Observer>empty()
+                : Stream.<Observer>of(
+                        new UsageWatch(setup.testbed(), namespaces, time),
+                        new BuildWatch(
+                                setup.testbed().cluster(),
+                                Stream.concat(namespaces.stream(), versions.release().plan().otherNamespaces().stream())
+                                        .distinct()
+                                        .toList(),
+                                setup.testbed()::buildOf,
+                                time));
         setup.maskChangeOf(setting.scenario());
         var explained = upgrade.map(UpgradeTrial::explained).orElseGet(setup::selected);
         var inspection = Optional.of(new PodInspection(setup.testbed(), namespaces, time))
@@ -300,7 +312,7 @@ public final class ScenarioRuns {
         var duringOutage = inspection.filter(any -> !stack.clientServices().isEmpty());
         return new AttemptContext(
                 setting,
-                Stream.concat(watch.observers().stream(), usage.stream())
+                Stream.concat(watch.observers().stream(), ofVersions)
                         .filter(observer -> !observer.addsLoad()
                                 || Math.min(load.percent(), request.trials().ratePercent())
                                         >= ExperimentConditions.FULL_RATE)

@@ -78,9 +78,9 @@ public final class StackVersions {
         return release;
     }
 
-    /** Sets the reference, and how a problem is attributed to it. */
-    public void compareWith(ResolvedVersion version, UnaryOperator<Problem> blame) {
-        release();
+    /** Sets both versions, and how a problem is attributed to the reference. */
+    public void compare(ResolvedVersion ofRelease, ResolvedVersion version, UnaryOperator<Problem> blame) {
+        release = ofRelease;
         reference = version;
         blameReference = blame;
     }

@@ -9,14 +9,16 @@ import aeterna.chaos.fault.catalog.UpgradeFaults;
 import aeterna.chaos.fault.change.VersionStep;
 import aeterna.chaos.manifest.VersionPair;
 import aeterna.chaos.model.Activity;
+import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.rounds.StackVersion;
@@ -24,12 +26,12 @@ import aeterna.chaos.rounds.UpgradeTrials;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Selection;
+import aeterna.chaos.stack.images.TestbedImages;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.wiring.RunRequest;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +42,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tests the step from the reference to the release and back, before the other experiments of a gate. */
 public final class UpgradeRun {
     /** Its place in the progress. No order depends on it. */
     private static final Duration USUALLY = Duration.ofSeconds(75);
+
+    private static final String UNCHANGED = "both revisions were built, and they deploy the same";
 
     private final RunRequest request;
     private final StackUnderTest tested;
@@ -54,9 +59,15 @@ public final class UpgradeRun {
     private final Console console;
     private final Supplier<Duration> sinceStart;
     private final Timekeeper time;
+
     private final Set<String> notTested = new LinkedHashSet<>();
+    private final Set<String> unproven = new LinkedHashSet<>();
     private Optional<UpgradePlan> plan = Optional.empty();
-    private Collection<Image> furtherImages = List.of();
+    private Set<String> rebuilt = Set.of();
+
+    /** Whether the gate is decided before there is a testbed. */
+    private boolean decided;
+
     private Optional<UpgradeTrials> trials = Optional.empty();
 
     /** Whether the deployed stack is the reference as it was installed. */
@@ -109,36 +120,65 @@ public final class UpgradeRun {
      *
      * @return what the run stores about it
      */
-    public Optional<RoundsFile.UpgradeState> decide(Progress progress) {
-        var offered = versions.release().plan().upgradeFrom(versions.reference().plan());
-        offered.ifPresent(this::requireSameModeAsBefore);
-        var obstacle = obstacle(offered);
-        if (obstacle.isPresent()) {
-            if (request.faultSelection().names().contains(UpgradePlan.NAME)) {
-                throw new Problem(
-                        "the upgrade cannot be tested, because " + obstacle.get(), "Select other experiments.");
-            }
-            var line = "the upgrade and the rollback, because " + obstacle.get();
-            console.layout().paragraph("Not tested: " + line + ".").forEach(console.out()::println);
-            return Optional.of(new RoundsFile.UpgradeState(Optional.empty(), List.of(line), false));
+    public Optional<RoundsFile.UpgradeState> decide(ReferenceStack source) {
+        var difference = new VersionDifference(versions.release(), versions.reference(), source.changes());
+        var decision = UpgradeDecision.of(difference, reference().upgrade(), source.removed());
+        versions.release().plan().upgradeFrom(versions.reference().plan()).ifPresent(this::requireSameModeAsBefore);
+        rebuilt = difference.rebuilt();
+        notTested.addAll(decision.waived());
+        unproven.addAll(decision.unproven());
+        // Java scenarios may have changed themselves, and a merge or a resumed run has trials that count.
+        decided = (decision.unchanged() || !unproven.isEmpty())
+                && isCustom()
+                && request.trials().usesRounds()
+                && request.planned().isEmpty()
+                && request.shard().isEmpty()
+                && record.earlier(StackVersion.RELEASE).histories().isEmpty();
+        if (decided && decision.unchanged()) {
+            notTested.clear();
+            notTested.add("the upgrade and the experiments, because " + UNCHANGED);
         }
-        if (!request.trials().usesRounds()
-                || (isCustom()
-                        && request.shard()
-                                .filter(part -> part.shard().index() > 1)
-                                .isPresent())) {
-            return Optional.empty();
+        if (decided) {
+            return Optional.of(state(false));
         }
-        plan = offered;
+        Stream.concat(notTested.stream(), unproven.stream())
+                .forEach(line ->
+                        console.layout().paragraph("Not tested: " + line + ".").forEach(console.out()::println));
+        var inOtherShard = isCustom()
+                && request.shard().filter(part -> part.shard().index() > 1).isPresent();
+        if (decision.upgrade().isPresent() && (inOtherShard || !request.trials().usesRounds())) {
+            return unproven.isEmpty() ? Optional.empty() : Optional.of(state(false));
+        }
+        plan = decision.upgrade();
         RoundsFile.read(record.folder())
                 .upgrade()
                 .filter(earlier -> earlier.experiment().isPresent())
-                .ifPresent(earlier -> notTested.addAll(earlier.notTested()));
-        if (reference().upgrade() == UpgradeMode.FORWARD_ONLY) {
-            notTested.add("the rollback, because the run has --upgrade forward-only");
+                .ifPresent(earlier -> unproven.addAll(earlier.unproven()));
+        // The built-in stack's upgrade is a scenario, which may be in another shard.
+        return plan.isEmpty() || isCustom() ? Optional.of(state(plan.isPresent())) : Optional.empty();
+    }
+
+    /** Whether the gate passes, or is unproven, whatever a testbed would show. */
+    public boolean needsNoTestbed() {
+        return decided;
+    }
+
+    /** Gives a run that needs no testbed the history that says why. */
+    public void recordIfNotRun() {
+        if (!decided) {
+            return;
         }
-        furtherImages = plan.orElseThrow().furtherImages(progress);
-        return isCustom() ? Optional.of(state(true)) : Optional.empty();
+        var name = request.stack().own().orElseThrow().file().name() + "." + UpgradePlan.NAME;
+        if (unproven.isEmpty()) {
+            record.recordWithoutTestbed(
+                    name,
+                    new Expectation(Expectation.Word.NOT_APPLICABLE, UNCHANGED),
+                    Reason.NOT_APPLICABLE,
+                    "not applicable: " + UNCHANGED);
+        } else {
+            record.recordWithoutTestbed(
+                    name, Expectation.held(), Reason.REFUSED, "not run, because no result could pass the gate");
+        }
     }
 
     /** A resumed run would otherwise claim a step that its earlier part left out, or drop one that failed. */
@@ -159,25 +199,13 @@ public final class UpgradeRun {
                 });
     }
 
-    private Optional<String> obstacle(Optional<UpgradePlan> offered) {
-        if (reference().upgrade() == UpgradeMode.OFF) {
-            return Optional.of("the run has --upgrade off");
-        }
-        if (offered.isEmpty()) {
-            return Optional.of("the built-in stack is upgraded only with --chart");
-        }
-        var release = versions.release();
-        var reference = versions.reference();
-        return offered.get()
-                .obstacle()
-                .or(() -> Optional.of("both versions have the same manifests and images")
-                        .filter(any -> !offered.get().runsTasks()
-                                && release.contents().sameAs(reference.contents())
-                                && release.builds().equals(reference.builds())));
-    }
-
     private RoundsFile.UpgradeState state(boolean othersPending) {
-        return new RoundsFile.UpgradeState(experiment(), List.copyOf(notTested), othersPending);
+        return new RoundsFile.UpgradeState(
+                experiment(),
+                List.copyOf(notTested),
+                List.copyOf(unproven),
+                othersPending,
+                decided && unproven.isEmpty());
     }
 
     private void store(RoundsFile.UpgradeState state) {
@@ -202,7 +230,8 @@ public final class UpgradeRun {
     }
 
     private void provideRelease() {
-        tested.setup().provide(versions.release(), furtherImages);
+        tested.setup()
+                .provide(versions.release(), new StepImages(versions.reference(), versions.release()).ofBothSteps());
     }
 
     /** The name of the upgrade's experiment, if this run has one. */
@@ -222,11 +251,11 @@ public final class UpgradeRun {
         }
         var name = plan.get().experiment();
         if (!isCustom() && !selected.contains(name)) {
-            if (request.shard().isEmpty()) {
-                var line = "the upgrade and the rollback, because " + name + " is not selected";
-                store(new RoundsFile.UpgradeState(Optional.empty(), List.of(line), false));
-            }
             plan = Optional.empty();
+            if (request.shard().isEmpty()) {
+                notTested.add(UpgradeDecision.BOTH_STEPS + name + " is not selected");
+                store(state(false));
+            }
             return;
         }
         store(state(true));
@@ -238,9 +267,11 @@ public final class UpgradeRun {
         }
     }
 
-    /** Whether the upgrade has failed the gate, so that no other experiment can change the result. A merge needs every shard's part. */
+    /** Whether the gate is decided, so that no other experiment can change the result. A merge needs every shard's part. */
     public boolean stops() {
-        return request.shard().isEmpty() && trials.filter(UpgradeTrials::failed).isPresent();
+        return decided
+                || (request.shard().isEmpty()
+                        && trials.filter(UpgradeTrials::failed).isPresent());
     }
 
     /** Records that the rounds, which list their own missing trials, are about to begin. */
@@ -279,12 +310,16 @@ public final class UpgradeRun {
     }
 
     private VersionStep prepared(ComponentStack next) {
-        var step = plan.orElseThrow().step(tested.stack(), next);
+        var onNodes = new StepImages(versions.reference(), versions.release());
+        var step = onNodes.around(
+                plan.orElseThrow().step(tested.stack(), next),
+                images -> new TestbedImages(tested.testbed(), next.namespace(), time, Progress.none()).retag(images));
         try {
             for (var command : step.prepare()) {
-                notTested.add(
+                unproven.add(
                         "the command `" + command.strip().lines().findFirst().orElse("")
-                                + "` in the upgrade, because it fails when it is repeated");
+                                + "` in the upgrade, because it loads data or fails when it is repeated. Give its entry"
+                                + " once: true if it is set-up, or once: false if it must run for each release");
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -301,20 +336,24 @@ public final class UpgradeRun {
 
     private ScenarioRuns.UpgradeTrial upgradeTrial(Fault fault, ResolvedVersion release) {
         var reference = versions.reference();
-        var rebuilt = release.builds().entrySet().stream()
+        var otherBuilds = release.builds().entrySet().stream()
                 .filter(image ->
                         !image.getValue().equals(reference.builds().getOrDefault(image.getKey(), image.getValue())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+        Observer expectedBuilds = recorder -> {
+            recorder.record(new StepImages(reference, release).expected(plan.orElseThrow(), rebuilt, time.nanos()));
+            return () -> {};
+        };
         return new ScenarioRuns.UpgradeTrial(
                 StackVersion.RELEASE,
-                injecting(fault),
+                experiment -> injecting(fault).apply(experiment.alsoWatchedBy(expectedBuilds)),
                 release,
                 objects -> Optional.of(new VersionPair(
                         release.plan().namespace(),
                         reference.contents().objects(),
                         objects,
-                        rebuilt,
+                        otherBuilds,
                         plan.orElseThrow().runsTasks())));
     }
 

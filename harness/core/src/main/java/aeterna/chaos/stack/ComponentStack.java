@@ -3,6 +3,7 @@ package aeterna.chaos.stack;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.Inventory;
@@ -192,11 +193,19 @@ public class ComponentStack {
 
     /** Every deployed component is rolled out, no pod is starting or terminating, and every endpoint answers a request. */
     public final SteadyCheck everythingReady() {
+        return readyWith(components.stream()
+                .<Endpoint>flatMap(component -> component.endpoints().stream())
+                .toList());
+    }
+
+    /** The same with other endpoints. */
+    @API(status = INTERNAL)
+    public final SteadyCheck readyWith(List<Endpoint> endpoints) {
         var checks = new ArrayList<SteadyCheck>();
         var polls = new ReadinessPolls(this::readiness, () -> cluster.recentPods(definition.namespace(), Map.of()));
         checks.add(SteadyCheck.named("all pods are Ready", () -> polls.next().look(components)));
         installation().flatMap(Installation::ready).ifPresent(checks::add);
-        components.forEach(component -> component.endpoints().forEach(one -> checks.add(SteadyChecks.open(one))));
+        endpoints.forEach(one -> checks.add(SteadyChecks.open(one)));
         return SteadyChecks.all("everything is ready", checks);
     }
 

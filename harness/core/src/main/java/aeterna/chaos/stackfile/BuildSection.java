@@ -94,7 +94,9 @@ public record BuildSection(List<ImageBuild> builds, List<Yaml> external, boolean
                 entry.find("target").map(Yaml::text),
                 entry.find("args").map(Yaml::textMap).orElse(Map.of()),
                 command,
-                entry.list("untracked").stream().map(Yaml::text).toList());
+                entry.list("untracked").stream().map(Yaml::text).toList(),
+                false,
+                false);
     }
 
     private static Path resolve(Path base, Yaml path) {

@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param dockerfile relative to the context
  * @param command a shell command that takes the place of {@code docker build}
  * @param untracked the paths in the context that git ignores, and that every revision takes from the working tree
+ * @param ofRevision whether the context is in the copy of a revision, and not in the working tree
+ * @param borrowed whether the entry is that of another version, so that this one need not have the image
  */
 public record ImageBuild(
         Yaml image,
@@ -21,9 +23,11 @@ public record ImageBuild(
         Optional<String> target,
         Map<String, String> args,
         Optional<String> command,
-        List<String> untracked) {
-    /** The same build of another copy of the sources. */
-    public ImageBuild in(Path otherContext) {
-        return new ImageBuild(image, otherContext, dockerfile, target, args, command, untracked);
+        List<String> untracked,
+        boolean ofRevision,
+        boolean borrowed) {
+    /** The same build in a revision's copy of the sources. */
+    public ImageBuild inRevision(Path otherContext, boolean ofOtherVersion) {
+        return new ImageBuild(image, otherContext, dockerfile, target, args, command, untracked, true, ofOtherVersion);
     }
 }

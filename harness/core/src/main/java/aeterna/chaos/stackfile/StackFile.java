@@ -104,6 +104,14 @@ public record StackFile(
     }
 
     public StackFile with(List<ClientSpec> others) {
+        return with(others, build);
+    }
+
+    public StackFile with(BuildSection other) {
+        return with(clients, other);
+    }
+
+    private StackFile with(List<ClientSpec> others, BuildSection build) {
         return new StackFile(
                 name,
                 namespace,

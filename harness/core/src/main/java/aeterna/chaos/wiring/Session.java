@@ -123,9 +123,10 @@ public final class Session {
         var identity = reference.map(ReferenceStack::identity);
         record.resume(identity);
         var upgradeState = reference.flatMap(this::compareWith);
-        var first = upgrade.deployFirst();
-        record.readConditions(first);
-        request.trials().gate().ifPresent(gate -> new RunGate(gate, console).announce(record.setting("")));
+        if (!upgrade.needsNoTestbed()) {
+            record.readConditions(upgrade.deployFirst());
+            request.trials().gate().ifPresent(gate -> new RunGate(gate, console).announce(record.setting("")));
+        }
         shard.begin();
         if (reference.isPresent()) {
             new RoundsFile(identity, RoundsFile.read(folder()).pending())
@@ -134,6 +135,7 @@ public final class Session {
         }
         // This file makes the directory a run, whichever version is measured first.
         record.open(StackVersion.RELEASE);
+        upgrade.recordIfNotRun();
         request.report().reports().markLatest(folder());
         end.handleSignals();
     }
@@ -142,12 +144,13 @@ public final class Session {
     private Optional<RoundsFile.UpgradeState> compareWith(ReferenceStack source) {
         var setup = tested.setup();
         setup.times().begin(Activity.IMAGES);
-        var resolved = source.resolve(versions.release(), progress);
+        var release = versions.release().forUpgrade(progress);
+        var resolved = source.resolve(release, progress);
         setup.times().begin(Activity.TESTBED);
-        source.announce(versions.release(), resolved, console);
-        versions.compareWith(resolved, source::named);
+        source.announce(release, resolved, console);
+        versions.compare(release, resolved, source::named);
         setup.clearWith(versions::removeBoth);
-        return upgrade.decide(progress);
+        return upgrade.decide(source);
     }
 
     /**
@@ -165,7 +168,7 @@ public final class Session {
         return upgrade.result();
     }
 
-    /** Whether the upgrade has failed the gate, so that no other experiment runs. */
+    /** Whether the gate is decided already, so that no other experiment runs. */
     public boolean stoppedByUpgrade() {
         return upgrade.stops();
     }
@@ -190,7 +193,14 @@ public final class Session {
         var others = new LinkedHashMap<>(experiments);
         upgrade.experiment().ifPresent(others::remove);
         var stage = new SessionStage(runs, record, () -> time.since(began), scenario);
-        var rounds = new Rounds(request.trials().roundRules(), stage, others);
+        var rounds = new Rounds(
+                request.trials()
+                        .roundRules()
+                        .withUnpaired(reference
+                                .map(source -> source.identity().unpaired())
+                                .orElse(Set.of())),
+                stage,
+                others);
         upgrade.othersBegin();
         rounds.run();
     }

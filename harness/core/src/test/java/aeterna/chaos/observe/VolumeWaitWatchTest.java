@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VolumeWaitWatchTest {
     private static PodStatus pending(String name, String message) {
         var state = new PodState(PodState.PodStep.UNSCHEDULABLE, "", message, Optional.empty());
-        return new PodStatus("shop", name, "", "Pending", false, false, name, 0, "", Map.of(), "", "", state, false);
+        return new PodStatus(
+                "shop", name, "", "Pending", false, false, name, 0, "", Map.of(), "", "", state, false, List.of());
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,7 +77,7 @@ class UpgradeTrialsTest implements UpgradeTrials.UpgradeRunner {
         var trials = new UpgradeTrials(
                 new RoundRules(policy, 1, Optional.empty(), Optional.of(Duration.ofMinutes(minutes)), true), this);
         trials.run();
-        var result = policy.against(new ReferenceTrials("main", controls.histories(), Optional.of(NAME)))
+        var result = policy.against(new ReferenceTrials("main", controls.histories(), Optional.of(NAME), Set.of()))
                 .compare(upgrades.histories(), GateScope.ALL);
         assertThat(trials.failed()).isEqualTo(result.exitCode() == 1);
         return result;
@@ -141,7 +142,7 @@ class UpgradeTrialsTest implements UpgradeTrials.UpgradeRunner {
                 new JudgedTrials("run", "shop.crash").recovered(1_000, 1_000).histories();
 
         assertThat(new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT)
-                        .against(new ReferenceTrials("main", other, Optional.of(NAME)))
+                        .against(new ReferenceTrials("main", other, Optional.of(NAME), Set.of()))
                         .compare(other, GateScope.only(List.of("shop.crash")))
                         .unproven())
                 .containsExactly("1 of 2 required experiments were not run: " + NAME);

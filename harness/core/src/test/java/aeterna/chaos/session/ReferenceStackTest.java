@@ -15,6 +15,7 @@ import aeterna.chaos.report.Reports;
 import aeterna.chaos.wiring.RunRequest;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,8 +59,15 @@ class ReferenceStackTest {
         Files.writeString(repository.resolve(".gitattributes"), "*.yaml export-ignore\n");
         git("init");
         git("config", "core.splitIndex", "true");
-        git("add", ".");
+
+        commit(repository);
+    }
+
+    private void commit(Path root) {
+        git("-C", root.toString(), "add", "--all");
         git(
+                "-C",
+                root.toString(),
                 "-c",
                 "user.name=t",
                 "-c",
@@ -69,7 +78,11 @@ class ReferenceStackTest {
                 "maintenance.auto=false",
                 "commit",
                 "-m",
-                "first");
+                "next");
+    }
+
+    private void write(String name, String text) throws IOException {
+        FileUtils.write(repository.resolve(name).toFile(), text, StandardCharsets.UTF_8);
     }
 
     private void git(String... arguments) {
@@ -139,30 +152,145 @@ class ReferenceStackTest {
     }
 
     @Test
-    void aStackFileThatTheRevisionLacksIsNamed() throws IOException {
-        stack = Files.copy(stack, stack.resolveSibling("new.yaml"));
-        assertThatThrownBy(() -> contents("HEAD")).hasMessageEndingWith("the commit has no my site/new.yaml");
-        assertThat(files(cache)).isEmpty();
-    }
+    void aBranchIsFoundUnderItsRemoteAndBehindAFileOfItsName() {
+        git("update-ref", "refs/remotes/origin/pom.xml", "HEAD");
 
-    @ParameterizedTest
-    @CsvSource({
-        "crash:, death:, only the release has death",
-        "crash:, death:, only the reference has crash",
-        "abruptly, gracefully, crash is {kill-pod-gracefully",
-        "deploy:, #, no 'deploy' key"
-    })
-    void versionsThatCannotBeComparedAreRefused(String from, String to, String message) throws IOException {
-        edit("stack.yaml", from, to);
-        assertThatThrownBy(() -> contents("HEAD")).isInstanceOf(Problem.class).hasMessageContaining(message);
+        try (var reference = read("pom.xml", Map.of())) {
+            assertThat(reference.revision()).isPresent();
+        }
     }
 
     @Test
-    void onlyTheSelectedExperimentsMustBeTheSame() throws IOException {
+    void aNewStackFileDescribesTheRevisionToo() throws IOException {
+        var committed = contents("HEAD");
+        stack = Files.copy(stack, stack.resolveSibling("new.yaml"));
+        edit("website.yaml", "periodSeconds: 2", "periodSeconds: 9");
+
+        assertThat(contents("HEAD").sameAs(committed)).isTrue();
+    }
+
+    @Test
+    void aFirstDeploymentHasNoReference() throws IOException {
+        FileUtils.copyDirectory(
+                stack.getParent().toFile(), repository.resolve("other/chart").toFile());
+        stack = Files.move(repository.resolve("other/chart/stack.yaml"), repository.resolve("other/stack.yaml"));
+        Files.writeString(stack, Files.readString(stack).replace("website.yaml", "chart"));
+
+        assertThatThrownBy(() -> contents("HEAD"))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.remedy()).contains("--gate"));
+        assertThat(files(cache)).isEmpty();
+    }
+
+    @Test
+    void aMovedStackFileIsFound() throws IOException {
+        var committed = contents("HEAD");
+        git("mv", "my site", "k8s");
+        stack = repository.resolve("k8s/stack.yaml");
+        edit("website.yaml", "periodSeconds: 2", "periodSeconds: 9");
+
+        assertThat(contents("HEAD").sameAs(committed)).isTrue();
+    }
+
+    @Test
+    void aSubmoduleHasItsCommitOfTheRevision() throws IOException {
+        var module = repository.resolve("my site/base");
+        git("init", module.toString());
+        Files.move(stack.resolveSibling("website.yaml"), module.resolve("website.yaml"));
+        edit("stack.yaml", "website.yaml", "base/website.yaml");
+        commit(module);
+        commit(repository);
+        var committed = contents(stack.toString());
+        edit("base/website.yaml", "periodSeconds: 2", "periodSeconds: 9");
+        commit(module);
+
+        assertThat(contents("HEAD").sameAs(committed)).isTrue();
+        assertThat(contents(stack.toString()).sameAs(committed)).isFalse();
+    }
+
+    @Test
+    void codeIsToldFromWhatTheHarnessDeploys() throws IOException {
+        write(".gitignore", "target/\n");
+        write("src/gone.py", "1");
+        commit(repository);
+        Files.delete(repository.resolve("src/gone.py"));
+        for (var file : List.of(
+                "target/app.jar",
+                "src/application.yaml",
+                "chart/Chart.yaml",
+                "chart/templates/_helpers.tpl",
+                "chart/main.go")) {
+            write(file, "a: b");
+        }
+        edit("website.yaml", "periodSeconds: 2", "periodSeconds: 9");
+        edit("stack.yaml", "clients:", "# Edited\nclients:");
+
+        try (var reference = read("HEAD", Map.of())) {
+            assertThat(reference.changes())
+                    .contains(new ChangedFiles(
+                            List.of(
+                                    "chart/Chart.yaml",
+                                    "chart/templates/_helpers.tpl",
+                                    "my site/stack.yaml",
+                                    "my site/website.yaml"),
+                            List.of("chart/main.go", "src/application.yaml", "src/gone.py")));
+        }
+    }
+
+    @Test
+    void aRevisionWithoutABuildIsBuiltAsTheReleaseIsFromItsOwnSources() throws IOException {
+        write(".gitignore", "wheels/\ndist/\n");
+        write("Dockerfile", "FROM old");
+        commit(repository);
+        write("Dockerfile", "FROM new");
+        write("wheels/a.whl", "download");
+        write("dist/app.js", "the release's code");
+        edit("stack.yaml", "clients:", "build: {nginx: {context: .., untracked: wheels}}\nclients:");
+
+        try (var reference = read("HEAD", Map.of())) {
+            var context = reference
+                    .request()
+                    .own()
+                    .orElseThrow()
+                    .file()
+                    .build()
+                    .builds()
+                    .get(0)
+                    .context();
+            assertThat(context.resolve("Dockerfile")).hasContent("FROM old");
+            assertThat(context.resolve("wheels/a.whl")).hasContent("download");
+            assertThat(context.resolve("dist")).doesNotExist();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"crash:, death:, website.death, website.crash", "abruptly, gracefully, website.crash,", "70s, 71s, ,"})
+    void experimentsThatDifferRunOnTheReleaseAlone(String from, String to, String unpaired, String removed)
+            throws IOException {
+        edit("stack.yaml", from, to);
+
+        try (var reference = read("HEAD", Map.of())) {
+            assertThat(reference.identity().unpaired()).isEqualTo(unpaired == null ? Set.of() : Set.of(unpaired));
+            assertThat(reference.removed()).isEqualTo(removed == null ? Set.of() : Set.of(removed));
+        }
+    }
+
+    @Test
+    void aNewExperimentCanBeSelected() throws IOException {
         edit("stack.yaml", "promises:", "  stop: {fault: {kill-pod-gracefully: {workload: web}}}\npromises:");
-        try (var reference = read("HEAD", Map.of("nginx", "web:1"), "crash")) {
+
+        try (var reference = read("HEAD", Map.of("nginx", "web:1"), "stop")) {
+            assertThat(reference.identity().unpaired()).containsExactly("website.stop");
+            assertThat(reference.removed()).isEmpty();
             assertThat(reference.request().flavours().images()).containsEntry("nginx", "web:1");
         }
+    }
+
+    @Test
+    void aStackThatTheHarnessDoesNotDeployIsRefused() throws IOException {
+        edit("stack.yaml", "deploy:", "#");
+
+        assertThatThrownBy(() -> contents("HEAD")).isInstanceOf(Problem.class).hasMessageContaining("no 'deploy' key");
     }
 
     @Test

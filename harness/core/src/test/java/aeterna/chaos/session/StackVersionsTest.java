@@ -52,8 +52,10 @@ class StackVersionsTest implements StackVersions.VersionInstaller {
     void deployTheRelease() throws IOException {
         cluster.namespaceDeleted = name -> cluster.objects.remove("Namespace/" + name);
         install(version("release"));
-        versions.compareWith(
-                version("reference"), problem -> new Problem("the reference: " + problem.getMessage(), "Fix it."));
+        versions.compare(
+                versions.release(),
+                version("reference"),
+                problem -> new Problem("the reference: " + problem.getMessage(), "Fix it."));
         cluster.acts.clear();
     }
 

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,15 +85,46 @@ class StoredRoundsTest {
         var notTested = List.of("the rollback, because the run has --upgrade forward-only");
 
         reference
-                .with(Optional.of(new RoundsFile.UpgradeState(Optional.of("A.a"), notTested, true)))
+                .with(Optional.of(new RoundsFile.UpgradeState(Optional.of("A.a"), notTested, List.of(), true, false)))
                 .write(run);
         assertThat(gate("", GateScope.ALL)).isEqualTo(3);
 
         reference
-                .with(Optional.of(new RoundsFile.UpgradeState(Optional.of("A.a"), notTested, false)))
+                .with(Optional.of(new RoundsFile.UpgradeState(Optional.of("A.a"), notTested, List.of(), false, false)))
                 .write(run);
         assertThat(gate("", GateScope.ALL)).isZero();
         assertThat(out.toString(StandardCharsets.UTF_8)).contains("not tested    " + notTested.get(0));
+    }
+
+    @Test
+    void aStepThatTheUserDidNotWaiveIsUnproven() {
+        store(run.reference(), "A.a", 18_000);
+        var state = new RoundsFile.UpgradeState(
+                Optional.empty(), List.of(), List.of("the command `./migrate`"), false, false);
+        new RoundsFile(MAIN, Map.of()).with(Optional.of(state)).write(run);
+
+        assertThat(gate("", GateScope.ALL)).isEqualTo(3);
+    }
+
+    @Test
+    void anExperimentThatTheReferenceLacksNeedsOnlyItsPromises() {
+        new RoundsFile(Optional.of(new RoundsFile.MeasuredReference("main", "c0ffee", Set.of("A.a", "B.b"))), Map.of())
+                .write(run);
+        assertThat(gate("", GateScope.ALL)).isZero();
+
+        store(run, "B.b", 31_000);
+        assertThat(gate("", GateScope.ALL)).isOne();
+    }
+
+    @Test
+    void readsTheUpgradeOfFormat2() throws IOException {
+        Files.writeString(run.path().resolve("rounds.json"), """
+        {"format":2,"reference":{"name":"main","id":"c0ffee"},"pending":{},
+         "upgrade":{"experiment":"A.a","notTested":["the rollback"],"othersPending":false}}""");
+
+        assertThat(RoundsFile.read(run).upgrade())
+                .contains(new RoundsFile.UpgradeState(
+                        Optional.of("A.a"), List.of("the rollback"), List.of(), false, false));
     }
 
     @Test
@@ -112,11 +144,11 @@ class StoredRoundsTest {
         new RoundsFile(MAIN, Map.of()).write(run);
         var file = run.path().resolve("rounds.json");
         var written = Files.readString(file);
-        assertThat(written).contains("\"format\":2,");
+        assertThat(written).contains("\"format\":3,");
         Files.writeString(file, "{\"reference\":{\"name\":\"main\",\"id\":\"c0ffee\"},\"pending\":{}}");
         assertThat(RoundsFile.read(run)).isEqualTo(new RoundsFile(1, MAIN, Map.of(), Optional.empty()));
 
-        Files.writeString(file, "{\"format\":3,\"pending\":7}");
-        assertThatThrownBy(() -> RoundsFile.read(run)).hasMessageContaining("has format 3");
+        Files.writeString(file, "{\"format\":4,\"pending\":7}");
+        assertThatThrownBy(() -> RoundsFile.read(run)).hasMessageContaining("has format 4");
     }
 }

@@ -26,7 +26,8 @@ class StandbyPodsTest {
                 "StatefulSet/vault",
                 "",
                 PodState.of(step),
-                false);
+                false,
+                List.of());
     }
 
     @ParameterizedTest

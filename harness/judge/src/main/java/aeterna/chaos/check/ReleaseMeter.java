@@ -14,8 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.ObjectUtils;
@@ -62,51 +60,61 @@ public final class ReleaseMeter {
         var window = history.began().judging().window().toNanos();
         return new ReleaseEvent.UpgradeMeasured(
                 now,
-                disruption(history, clients, began, until),
+                disruption(history, clients, began, rollback.orElse(Long.MAX_VALUE)),
                 rollback.map(from -> disruption(history, clients, from, Long.MAX_VALUE)),
                 ServiceMeter.latency(clients, requests -> requests.due(Math.max(began, until - window), until)),
                 replaced(history, began, until));
     }
 
-    /** An outage belongs to the step in which it ended, because it is dated from the last request before it. */
     private static ReleaseEvent.StepDisruption disruption(
             History history, List<Outages> clients, long from, long until) {
-        var first = from == history.injectedAt().orElseThrow();
-        LongPredicate within = moment -> (first || moment >= from) && moment < until;
-        // On a busy host, many requests are served a little late. Those pauses are no disruption of the release's.
-        Function<Outages, Predicate<Outage>> counted =
-                requests -> outage -> within.test(outage.to()) && requests.hasBadRequest(outage);
+        // An outage is dated from the last request before it, which may precede the injection.
+        var step = new StepPeriod(from == history.injectedAt().orElseThrow() ? Long.MIN_VALUE : from, until);
         var starved = StarvedTime.of(history);
         return new ReleaseEvent.StepDisruption(
                 ServiceRecovery.of(history, client -> true).stream()
                         .filter(recovery -> recovery.disruptions().stream()
                                 .limit(1)
-                                .anyMatch(disruption -> within.test(disruption.began())))
+                                .anyMatch(disruption -> step.contains(disruption.began())))
                         .map(ServiceRecovery::took)
                         .max(Comparator.naturalOrder())
                         .orElse(Duration.ZERO),
-                longest(
-                        clients,
-                        requests -> ClientDowntime.of(requests, counted.apply(requests))
-                                .measured()),
+                longest(clients, requests -> step.downtime(requests, outage -> Duration.ZERO)),
                 (int) clients.stream()
                         .flatMap(requests -> requests.observed().stream().filter(requests::failed))
-                        .filter(op -> within.test(op.scheduled()))
+                        .filter(op -> step.contains(op.scheduled()))
                         .count(),
-                longest(clients, requests -> certainDowntime(requests, counted.apply(requests), starved)));
+                longest(
+                        clients,
+                        requests -> step.downtime(
+                                requests,
+                                outage -> starved.inGap(
+                                        Math.max(outage.from(), step.from()), Math.min(outage.to(), until)))));
+    }
+
+    private record StepPeriod(long from, long until) {
+        boolean contains(long moment) {
+            return moment >= from && moment < until;
+        }
+
+        /** An outage that spans both steps is divided between them. A pause without a bad request is the busy host's, and not the release's. */
+        Duration downtime(Outages requests, Function<Outage, Duration> excused) {
+            return requests.unbroken().stream()
+                    .filter(outage -> requests.hasBadRequest(outage) && outage.from() < until && outage.to() >= from)
+                    .map(outage -> {
+                        var inside = Math.min(outage.to(), until) - Math.max(outage.from(), from);
+                        var outside = outage.to() - outage.from() - inside;
+                        var length = ClientDowntime.of(requests, outage::equals)
+                                .measured()
+                                .minusNanos(outside);
+                        return ObjectUtils.max(Duration.ZERO, length.minus(excused.apply(outage)));
+                    })
+                    .reduce(Duration.ZERO, Duration::plus);
+        }
     }
 
     private static Duration longest(List<Outages> clients, Function<Outages, Duration> downtime) {
         return clients.stream().map(downtime).max(Comparator.naturalOrder()).orElseThrow();
-    }
-
-    private static Duration certainDowntime(Outages requests, Predicate<Outage> counted, StarvedTime starved) {
-        var waited = requests.unbroken().stream()
-                .filter(counted)
-                .map(outage -> ObjectUtils.min(outage.measured(), starved.inGap(outage.from(), outage.to())))
-                .reduce(Duration.ZERO, Duration::plus);
-        return ObjectUtils.max(
-                Duration.ZERO, ClientDowntime.of(requests, counted).measured().minus(waited));
     }
 
     /** The pods show this whatever tool deployed the release, and whether or not a manifest names the workload. */

@@ -95,7 +95,7 @@ public record GatePolicy(
     public boolean passes(Series series) {
         var alone = reference
                 .filter(trials -> !trials.isUpgrade(series.scenario()))
-                .map(trials -> against(trials.name(), trials.histories()))
+                .map(trials -> against(trials.with(trials.histories())))
                 .orElse(this);
         return alone.compare(series.histories(), GateScope.only(List.of(series.scenario())))
                         .exitCode()
@@ -236,6 +236,11 @@ public record GatePolicy(
     private ExperimentComparison comparison(Series series) {
         if (reference.filter(trials -> trials.isUpgrade(series.scenario())).isPresent()) {
             return new UpgradeComparison(series, reference.get().of(series), tolerance).comparison();
+        }
+        if (reference.filter(trials -> !trials.runs(series.scenario())).isPresent()) {
+            var alone = ExperimentComparison.withBaseline(series, Optional.empty(), tolerance);
+            alone.notCompared.add(series.scenario() + ": the reference does not have this experiment");
+            return alone;
         }
         return reference.isPresent()
                 ? ExperimentComparison.withReference(series, reference.get().of(series), tolerance)

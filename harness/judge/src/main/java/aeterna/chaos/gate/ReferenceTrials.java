@@ -6,14 +6,16 @@ import aeterna.chaos.verdict.trial.Series;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The trials of the version that a run measured in turns with the release. Their verdicts never fail the gate.
  *
  * @param upgrade the experiment that deploys the release over it. Its trials here are those of the control
+ * @param unpaired the experiments that it lacks, or has in another form. Only their promises are checked
  */
-public record ReferenceTrials(String name, List<History> histories, Optional<String> upgrade) {
+public record ReferenceTrials(String name, List<History> histories, Optional<String> upgrade, Set<String> unpaired) {
     /** One pair in each order. A single pair shows neither noise nor drift. */
     public static final int LEAST_PAIRS = 2;
 
@@ -23,7 +25,17 @@ public record ReferenceTrials(String name, List<History> histories, Optional<Str
 
     /** Without an upgrade. */
     public ReferenceTrials(String name, List<History> histories) {
-        this(name, histories, Optional.empty());
+        this(name, histories, Optional.empty(), Set.of());
+    }
+
+    /** The same reference with other trials, and without its upgrade. */
+    public ReferenceTrials with(List<History> trials) {
+        return new ReferenceTrials(name, trials, Optional.empty(), unpaired);
+    }
+
+    /** Whether it runs that experiment too. One that takes turns has a number in its name. */
+    public boolean runs(String experiment) {
+        return !unpaired.contains(experiment) && !unpaired.contains(experiment.replaceFirst("\\[\\d+]$", ""));
     }
 
     boolean isUpgrade(String experiment) {

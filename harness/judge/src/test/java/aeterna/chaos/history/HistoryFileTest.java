@@ -236,6 +236,10 @@ class HistoryFileTest {
                         12,
                         Map.of("c", new ReleaseEvent.BaselineLatency(seconds, seconds)),
                         Optional.of(new ReleaseEvent.ErrorRate(0.002, 0.01))))
+                .add(new ReleaseEvent.BuildsExpected(
+                        10, Map.of("shop:dev", "old"), Map.of("shop:dev", "new"), List.of("shop:dev")))
+                .add(new ReleaseEvent.ContainerRan(
+                        10, 1, Long.MAX_VALUE, "shop/web-1", "Job/migrate", "app", "shop:dev", "new"))
                 .add(new ReleaseEvent.ResourcesUsed(
                         10, Map.of("web", new ReleaseEvent.WorkloadUsage("5f", 20, 1 << 24))))
                 .add(new Entry.Judged(12, Verdict.HELD, "every promise was kept"))

@@ -25,7 +25,7 @@ public sealed interface Entry
                 ReleaseEvent,
                 Entry.Timed {
     /** The current history format. {@code docs/reference/formats.md} describes each version. */
-    int FORMAT = 9;
+    int FORMAT = 10;
 
     /** The timestamp, or {@link Long#MAX_VALUE} for an entry that was computed after the experiment. */
     default long at() {

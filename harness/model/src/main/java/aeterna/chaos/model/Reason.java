@@ -93,6 +93,8 @@ public enum Reason {
     NO_EVIDENCE,
     /** Every promise was kept, but no client reaches the target of the fault. */
     NOT_REACHED,
+    /** A step of an upgrade ran a build of the other version, or did not run one of its own. */
+    WRONG_BUILD,
     /** The search for a linearization or a dependency cycle reached a limit. */
     SEARCH_LIMIT,
     INTERRUPTED,

@@ -8,10 +8,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the gate compares between a release and its reference. These entries are new in format 9. */
+/** What the gate compares between a release and its reference.  */
 public sealed interface ReleaseEvent extends Entry {
     /** The fault deploys the release over its reference. Removing the fault is the rollback. */
     record UpgradeBegan(long at) implements ReleaseEvent {}
+
+    /**
+     * The builds that the steps of an upgrade must run.
+     *
+     * @param reference that version's builds, by each name under which a pod may ask for one
+     * @param required the names of the release's builds that the team supplies, and that the reference lacks
+     */
+    record BuildsExpected(long at, Map<String, String> reference, Map<String, String> release, List<String> required)
+            implements ReleaseEvent {
+        public BuildsExpected {
+            reference = Collections.unmodifiableMap(new TreeMap<>(reference));
+            release = Collections.unmodifiableMap(new TreeMap<>(release));
+            required = required.stream().sorted().toList();
+        }
+    }
+
+    /**
+     * A container ran a build. It is recorded when the attempt ends.
+     *
+     * @param until when its pod began to stop; {@link Long#MAX_VALUE} if it never did
+     * @param image the name under which its pod asked for the image
+     * @param build the digest of the image's configuration, or the node's id for an image that Docker did not supply
+     */
+    record ContainerRan(
+            long at, long from, long until, String pod, String owner, String container, String image, String build)
+            implements ReleaseEvent {}
 
     /** The reference is about to be deployed again. */
     record RollbackBegan(long at) implements ReleaseEvent {}

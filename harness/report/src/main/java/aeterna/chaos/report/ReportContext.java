@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.model.results.SideBySide;
 import java.util.List;
@@ -69,6 +70,15 @@ public record ReportContext(
                             .map(time -> time.experiment() + ": " + time.text(result.other()))
                             .toList(),
                     result.figures().stream().map(GateSummary::line).toList());
+        }
+
+        /** How a test report shows the gate. */
+        public Verdict verdict() {
+            return switch (exitCode) {
+                case 0 -> Verdict.HELD;
+                case 1 -> Verdict.BROKEN;
+                default -> Verdict.VOID;
+            };
         }
 
         private static String line(SideBySide figure) {

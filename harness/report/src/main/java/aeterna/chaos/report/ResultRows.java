@@ -7,6 +7,7 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent;
+import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -40,6 +41,9 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                 .filter(notice -> notice.kind() == LedgerEvent.Notice.ANSWER_CHANGED)
                 .findFirst()
                 .ifPresent(notice -> rows.add(Row.literal("Answers", notice.text())));
+        history.first(ReleaseEvent.UpgradeMeasured.class)
+                .flatMap(ResultRows::steps)
+                .ifPresent(rows::add);
         if (verdict == Verdict.BROKEN || history.first(Explanation.class).isPresent()) {
             rows.addAll(explained(explanation));
         }
@@ -60,6 +64,25 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
             rows.add(Row.literal("Rerun", Reproduction.command(setting)));
         }
         return rows;
+    }
+
+    /** The promises name only the worse step, which would hide the outage of the other. */
+    private static Optional<Row> steps(ReleaseEvent.UpgradeMeasured measured) {
+        if (measured.upgrade().failed() == 0
+                && measured.rollback().filter(step -> step.failed() > 0).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Row.prose(
+                "Steps",
+                "upgrade: " + disruption(measured.upgrade()) + "\nrollback: "
+                        + measured.rollback().map(ResultRows::disruption).orElse("not run")));
+    }
+
+    private static String disruption(ReleaseEvent.StepDisruption step) {
+        return step.failed() == 0
+                ? "no failed request"
+                : Measure.brief(step.downtime()) + " of downtime, " + step.failed() + " failed "
+                        + (step.failed() == 1 ? "request" : "requests");
     }
 
     static List<Row> explained(Explanation explanation) {
@@ -197,6 +220,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                     case OVERLOADED -> stopOthers(history).orElse(lessLoad(conditions));
                     case TESTBED_LOST -> "Check the testbed with ./chaos status.";
                     case FAULT_MISSED, WATCH_GAP -> "This says nothing about the stack. Run the experiment again.";
+                    case WRONG_BUILD -> "See which builds each step must run in docs/reference/upgrades.md.";
                     case INTERRUPTED -> "Add --resume latest to the run's command to continue it.";
                     case HARNESS_ERROR -> "The harness failed, not the stack. The report has the evidence.";
                     default -> null;

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The contents of {@code rounds.json}: what the gate needs to know about a run beyond its history.
@@ -23,7 +25,7 @@ public record RoundsFile(
         Map<String, PendingTrials> pending,
         Optional<UpgradeState> upgrade) {
     private static final String NAME = "rounds.json";
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
 
     public RoundsFile {
         format = format == null ? 1 : format;
@@ -39,12 +41,22 @@ public record RoundsFile(
      * What a run does about the step from its reference.
      *
      * @param experiment the name of the upgrade; empty if it does not run
-     * @param notTested one line for each step that is left out
+     * @param notTested one line for each part of the test that is left out by the user's choice
+     * @param unproven one line for each part that is left out for another reason
      * @param othersPending whether the run has not got beyond the upgrade, so that its other experiments are not known
+     * @param unchanged whether both revisions were built and deploy the same, so that nothing was run
      */
-    public record UpgradeState(Optional<String> experiment, List<String> notTested, boolean othersPending) {
+    public record UpgradeState(
+            Optional<String> experiment,
+            List<String> notTested,
+            List<String> unproven,
+            boolean othersPending,
+            Boolean unchanged) {
         public UpgradeState {
             notTested = List.copyOf(notTested);
+            // Format 2 lacks these.
+            unproven = unproven == null ? List.of() : List.copyOf(unproven);
+            unchanged = Boolean.TRUE.equals(unchanged);
         }
     }
 
@@ -61,8 +73,17 @@ public record RoundsFile(
      * What {@code --against} named.
      *
      * @param id the commit, or the path of the stack file
+     * @param unpaired the release's experiments that it lacks, or has in another form
      */
-    public record MeasuredReference(String name, String id) {}
+    public record MeasuredReference(String name, String id, Set<String> unpaired) {
+        public MeasuredReference {
+            unpaired = unpaired == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(unpaired));
+        }
+
+        public MeasuredReference(String name, String id) {
+            this(name, id, Set.of());
+        }
+    }
 
     /** Why an experiment got no trial after that many attempts. */
     public record PendingTrials(int attempts, String why) {}

@@ -218,6 +218,11 @@ public interface Testbed extends AutoCloseable {
         return List.of();
     }
 
+    /** The build behind the image id that a node reports. It is that id itself for an image that was not {@linkplain #provide provided}. */
+    default String buildOf(String imageId) {
+        return imageId;
+    }
+
     /**
      * Verifies that the nodes and the API server belong to this testbed. Call it before any change.
      *

@@ -29,7 +29,7 @@ public final class ImageResolver {
             Pattern.compile("(?i)unauthorized|denied|authentication|authorization|credentials");
 
     /** A tag has at most 128 characters, and a suffix is added. */
-    private static final int TAG_PREFIX = 115;
+    private static final int TAG_PREFIX = 109;
 
     private final Programs programs;
     private final HubMirror mirror;
@@ -209,6 +209,18 @@ public final class ImageResolver {
             resolved.put(key, new Image(image.name(), image.flavour(), reference, id(image.reference()), build));
         });
         return resolved;
+    }
+
+    /**
+     * An image that was just built, in the place of a reference of the manifests. Each build has its own tag on the nodes, which does
+     * not end as a commit's would.
+     *
+     * @param written may be a placeholder, such as {@code ${IMAGE}}
+     * @param tag what Docker calls it now
+     */
+    public Image built(String written, String tag) {
+        var name = ImageReference.parse(ImageReference.isValid(written) ? written : "aeterna-chaos-build:image");
+        return new Image(written, Image.Flavour.REAL, retagged(name, build(tag)) + "-local", id(tag), build(tag));
     }
 
     /** The tag stays in front, because operators read a version from it. */

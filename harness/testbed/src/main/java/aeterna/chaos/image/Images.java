@@ -294,4 +294,9 @@ public final class Images {
 
         return ImageReference.normalized(reference);
     }
+
+    /** The user's cache directory. */
+    public Path cacheDirectory() {
+        return cache.folder();
+    }
 }

@@ -1,6 +1,8 @@
 package aeterna.chaos.aeterna.plan;
 
+import aeterna.chaos.aeterna.Api;
 import aeterna.chaos.aeterna.deploy.AeternaRelease;
+import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.VersionStep;
 import aeterna.chaos.plan.UpgradePlan;
@@ -22,6 +24,11 @@ record ChartUpgrade(AeternaRelease reference, AeternaRelease release) implements
     @Override
     public Optional<String> obstacle() {
         return Optional.empty();
+    }
+
+    @Override
+    public boolean deploys(String image) {
+        return image.equals(RealFlavours.PREFIX + Api.ID);
     }
 
     /** The chart has a migration hook. */

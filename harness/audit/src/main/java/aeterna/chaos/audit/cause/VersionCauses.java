@@ -56,8 +56,7 @@ record VersionCauses(Facts facts) {
                         workload,
                         "The previous version of " + workload.title()
                                 + " worked before the upgrade, and fails on what the new version has left behind.")
-                .advising("First release a version that can read the new data, and write it only in the next one."
-                        + " If a rollback is not needed, use --upgrade forward-only.");
+                .advising("First release a version that can read the new data, and write it only in the next one.");
     }
 
     private Optional<FoundCause> duringUpgrade(PodVersions versions, Failure failure) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -92,7 +93,13 @@ public final class NodePortClients implements ClientPlacement {
 
     @Override
     public Workload clients() {
+        return clientsWithout(Set.of());
+    }
+
+    /** The workload of all clients except the named ones. */
+    public Workload clientsWithout(Set<String> removed) {
         return Workload.together(IntStream.range(0, endpoints.size())
+                .filter(number -> !removed.contains(file.clients().get(number).name()))
                 .mapToObj(number -> {
                     var client = file.clients().get(number);
                     var workload = file.work(client).through(endpoints.get(number));

@@ -61,15 +61,18 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
      * gives access to are left out.
      *
      * @param containers the images that Docker itself runs
-     * @param named the user's replacements, by the reference as written
+     * @param own those that the team supplies
      */
     public Map<String, Image> ensure(
-            CustomManifests manifests, Collection<String> containers, Map<String, String> named, Progress progress) {
+            CustomManifests manifests, Collection<String> containers, OwnImages own, Progress progress) {
+        var named = own.named(manifests.images());
+        var built = own.build(manifests.images(), progress);
         var resolver = images.resolver();
         var usage = new ManifestImages(manifests.includingChanges());
         var withSecret = usage.withPullSecret();
         var references = references(manifests, containers);
         references.removeAll(named.keySet());
+        references.removeAll(built.keySet());
         var recipes = new TreeMap<String, String>();
         var local = new ArrayList<String>();
         for (var reference : references) {
@@ -88,7 +91,7 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
             images.have(recipes.values()).values().forEach(image -> resolver.id(image.reference()));
         }
         local.addAll(resolver.present(usage.mentioned().stream()
-                .filter(text -> !references.contains(text))
+                .filter(text -> !references.contains(text) && !built.containsKey(text))
                 .toList()));
         var byReference = new TreeMap<String, Image>();
         local.forEach(reference -> byReference.put(reference, new Image(reference, Image.Flavour.REAL, reference)));
@@ -99,7 +102,9 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
         // Last, because a build can take minutes.
         recipes.forEach((reference, recipe) -> byReference.put(
                 reference, images.ensure(List.of(recipe), progress).get(recipe)));
-        return resolver.resolve(byReference);
+        var resolved = new TreeMap<>(resolver.resolve(byReference));
+        resolved.putAll(built);
+        return resolved;
     }
 
     /** The images that the manifests, the experiments and the container clients certainly need. */

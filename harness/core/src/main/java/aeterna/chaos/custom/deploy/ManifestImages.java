@@ -44,11 +44,16 @@ public record ManifestImages(CustomManifests manifests) {
                 .images();
     }
 
-    /** Helm 3 does not pass hooks to a post-renderer, so the nodes also get their substitutes under the original tags. */
-    private Stream<Image> asHooksNameThem(Map<String, Image> images) {
+    /**
+     * Helm 3 does not pass hooks to a post-renderer, and a command may start a pod of its own. So the nodes also get the substitutes of
+     * their images under the original tags.
+     */
+    private Stream<Image> underOriginalTags(Map<String, Image> images) {
         var served =
                 images.values().stream().map(image -> path(image.reference())).toList();
-        return manifests.includingChanges().filter(HelmHooks::isAnyHook).images().stream()
+        var commands = manifests.steps().stream().anyMatch(SetupCommand.class::isInstance);
+        return manifests.includingChanges().filter(object -> commands || HelmHooks.isAnyHook(object)).images().stream()
+                .filter(ImageReference::isValid)
                 .filter(written ->
                         images.containsKey(written) && !written.contains("@") && !served.contains(path(written)))
                 .map(written -> new Image(
@@ -72,7 +77,7 @@ public record ManifestImages(CustomManifests manifests) {
         var mentioned = new ManifestImages(manifests.includingChanges())
                 .mentioned().stream().filter(images::containsKey).map(images::get);
         return new ImageUse(
-                Stream.concat(mentioned, asHooksNameThem(images)).toList(),
+                Stream.concat(mentioned, underOriginalTags(images)).toList(),
                 lasting.images().stream()
                         .filter(images::containsKey)
                         .map(written ->

@@ -49,6 +49,11 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
         }
     }
 
+    /** Whether the fingerprint covers all its input. A script or a copied directory may have changed unseen. */
+    public boolean namesAllItReads() {
+        return !mayCreateObjects() && !place().text().contains(" cp ");
+    }
+
     /** Whether the cluster may get objects that the manifests do not show. */
     boolean mayCreateObjects() {
         return !ON_EXISTING_OBJECTS.matcher(place().text().strip()).matches();

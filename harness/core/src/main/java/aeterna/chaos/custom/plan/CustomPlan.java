@@ -9,9 +9,11 @@ import aeterna.chaos.custom.deploy.LocalBuilds;
 import aeterna.chaos.custom.deploy.ManifestImages;
 import aeterna.chaos.custom.deploy.ManifestPatches;
 import aeterna.chaos.custom.deploy.MetricsUse;
+import aeterna.chaos.custom.deploy.OwnImages;
 import aeterna.chaos.custom.deploy.SetupCommand;
 import aeterna.chaos.custom.deploy.SourceFixes;
 import aeterna.chaos.custom.deploy.VolumeUse;
+import aeterna.chaos.custom.source.ImageBuilder;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.image.Recipe;
 import aeterna.chaos.manifest.KubeObjects;
@@ -21,6 +23,8 @@ import aeterna.chaos.model.results.Substitutes;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.AddOn;
+import aeterna.chaos.plan.FlavourChoice;
+import aeterna.chaos.plan.ImageOrigins;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.plan.StackContents;
@@ -41,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The plan of a custom stack, which a stack file describes. */
 public final class CustomPlan implements StackPlan {
@@ -49,7 +54,9 @@ public final class CustomPlan implements StackPlan {
     private final StackFile file;
     private final Optional<String> probeImage;
     private final ImageOverrides overrides;
+    private final OwnImages own;
     private CustomManifests manifests;
+    private CustomManifests upgradeHooks;
     private List<String> replacedImages = List.of();
 
     /** @param probeImage the image of the client pods in an existing cluster; empty on a testbed */
@@ -64,6 +71,13 @@ public final class CustomPlan implements StackPlan {
         this.builds = builds;
         this.file = file;
         this.probeImage = probeImage;
+        own = new OwnImages(
+                file.build(),
+                overrides,
+                () -> new ImageBuilder(
+                        context.programs(),
+                        context.images().resolver(),
+                        context.images().cacheDirectory()));
         if (probeImage.isPresent()) {
             PodClients.requireSupported(file);
         }
@@ -75,6 +89,23 @@ public final class CustomPlan implements StackPlan {
             manifests = CustomManifests.of(file, context.programs(), builds);
         }
         return manifests;
+    }
+
+    /** The hooks that only an upgrade or a rollback to this version runs. */
+    CustomManifests upgradeHooks() {
+        if (upgradeHooks == null) {
+            upgradeHooks = manifests().upgradeHooks();
+        }
+        return upgradeHooks;
+    }
+
+    private CustomManifests withUpgradeHooks() {
+        var all = Stream.concat(manifests().objects().stream(), upgradeHooks().objects().stream());
+        return new CustomManifests(
+                all.toList(),
+                manifests().steps(),
+                manifests().substitutes(),
+                manifests().changes());
     }
 
     @Override
@@ -99,7 +130,8 @@ public final class CustomPlan implements StackPlan {
 
     @Override
     public void validate() {
-        overrides.in(manifests());
+        // Only a name that the installation lacks is worth another rendering.
+        own.validate((own.namesOthersThan(manifests().images()) ? withUpgradeHooks() : manifests()).images());
     }
 
     @Override
@@ -137,9 +169,32 @@ public final class CustomPlan implements StackPlan {
     /** The keys are the manifests' references. */
     @Override
     public Map<String, Image> ensureImages(Profile profile, Progress progress) {
-        var byReference = builds.ensure(manifests(), file.userWork().images(), overrides.in(manifests()), progress);
+        var byReference = builds.ensure(manifests(), file.userWork().images(), own, progress);
         replacedImages = replaced(byReference);
         return byReference;
+    }
+
+    @Override
+    public Map<String, Image> withUpgradeImages(Map<String, Image> images, Progress progress) {
+        return images.keySet().containsAll(upgradeHooks().images())
+                ? images
+                : builds.ensure(withUpgradeHooks(), file.userWork().images(), own, progress);
+    }
+
+    @Override
+    public ImageOrigins imageOrigins(FlavourChoice choice) {
+        var written = withUpgradeHooks().images();
+        return new ImageOrigins(own.contexts(written), own.named(written), own.external(written));
+    }
+
+    @Override
+    public String identify(String build) {
+        return own.identify(build);
+    }
+
+    @Override
+    public ImageUse upgradeImageUse(Map<String, Image> images) {
+        return new ManifestImages(withUpgradeHooks()).use(images, true);
     }
 
     @Override
@@ -191,7 +246,7 @@ public final class CustomPlan implements StackPlan {
 
     @Override
     public Optional<UpgradePlan> upgradeFrom(StackPlan reference) {
-        return Optional.of(new CustomUpgrade((CustomPlan) reference, this, builds));
+        return Optional.of(new CustomUpgrade((CustomPlan) reference, this));
     }
 
     @Override

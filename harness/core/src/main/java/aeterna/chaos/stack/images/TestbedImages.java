@@ -93,6 +93,15 @@ public final class TestbedImages {
         loaded.save();
     }
 
+    /** Makes tags stand for other builds. The running pods keep theirs, so the next deployment replaces them. */
+    public void retag(Collection<Image> images) {
+        images.forEach(this::remember);
+        ids.keySet().forEach(reference -> loaded.set(LoadedImages.PODS, reference, LoadedImages.CHANGING));
+        loaded.save();
+        testbed.provide(images, progress);
+        load(List.of());
+    }
+
     /** Loads the images that only the running pods reveal, such as an operator's defaults. Returns the stack's ids by reference. */
     public Map<String, String> afterDeployment() {
         var pods = pods();

@@ -11,6 +11,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.process.Output;
+import aeterna.chaos.stackfile.BuildSection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LocalBuildsTest {
+    private static OwnImages own(Map<String, String> named) {
+        return new OwnImages(BuildSection.ABSENT, new ImageOverrides(named), () -> null);
+    }
+
     private static final String DIGEST = "@sha256:" + "ab".repeat(32);
     private static final String MANIFEST = "[{\"Config\": \"config\", \"Layers\": [\"layer\"]}]";
     private static final String CONFIG = "{\"architecture\": \"amd64\", \"rootfs\": {\"diff_ids\": [\"sha256:d1\"]}}";
@@ -59,7 +64,7 @@ class LocalBuildsTest {
     private Map<String, Image> ensure(CustomManifests manifests, String... containers) {
         var images = Images.of(home, ImageMode.AUTO, programs, Map.of("XDG_CACHE_HOME", home.toString()));
         return new LocalBuilds(images, ImageMode.AUTO, upstream -> Optional.empty())
-                .ensure(manifests, List.of(containers), Map.of(), Progress.none());
+                .ensure(manifests, List.of(containers), own(Map.of()), Progress.none());
     }
 
     private static CustomManifests workload(String kind, String image, String secrets) {
@@ -212,7 +217,7 @@ class LocalBuildsTest {
         docker.put("app:old", "sha256:old linux/amd64");
         var manifests = workload("Deployment", "app:dev", "");
         var images = Images.of(home, ImageMode.AUTO, programs, Map.of("XDG_CACHE_HOME", home.toString()));
-        var named = new ImageOverrides(Map.of("app", "app:old")).in(manifests);
+        var named = own(Map.of("app", "app:old"));
 
         var resolved = new LocalBuilds(images, ImageMode.AUTO, upstream -> Optional.empty())
                 .ensure(manifests, List.of(), named, Progress.none());

@@ -2,6 +2,7 @@ package aeterna.chaos.custom.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.custom.deploy.ChangedWorkloads;
 import aeterna.chaos.custom.deploy.ImageOverrides;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.image.ImageMode;
@@ -39,25 +40,58 @@ class CustomUpgradeTest {
                 new ImageOverrides(Map.of()));
     }
 
+    private UpgradeClients clients(String from, String to) throws IOException {
+        var two = "  visitor: {http: \"web:80/\"}\n  admin: {http: \"web:80/admin\"}";
+        var reference = plan("reference", "  visitor: {http: \"web:80/\"}", two);
+        var release = plan("release", "  visitor: {http: \"web:80/\"}", two.replace(from, to));
+        return new UpgradeClients(reference.file(), release.file());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        recoveryTime: 20s | recoveryTime: 9s          |
-        "web:80/"}        | "web:80/", every: 1s}     |
-        stack: website    | stack: shop               | the stacks have different names: website and shop
-        visitor:          | guest:                    | the client visitor is not the same
-        "web:80/"         | "web:80/other"            | the client visitor is not the same
-        """)
-    void onlyVersionsWithTheSameClientsAreUpgraded(String from, String to, String obstacle) throws IOException {
-        var upgrade = plan("release", from, to).upgradeFrom(plan("reference", from, from));
+    /admin                             | /other                      | []      | []
+    admin:                             | staff:                      | []      | [staff]
+    admin: {http: "web:80/admin"}      | staff: {http: "web:80/new"} | [admin] | [staff]
+    admin: {http: "web:80/admin"}      | ''                          | [admin] | []
+    """)
+    void theClientsOfTheReferenceRunUnlessTheReleaseRemovesThem(String from, String to, String removed, String added)
+            throws IOException {
+        var clients = clients(from, to);
 
-        assertThat(upgrade.orElseThrow().obstacle().orElse("none")).startsWith(obstacle == null ? "none" : obstacle);
+        assertThat(clients.removed()).hasToString(removed);
+        assertThat(clients.added()).hasToString(added);
+        assertThat(clients.noneRemains()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    ''                                                                                                   | web    | 70
+    plannedEvents: {faults: ["roll-out[web]"], promises: {recoveryTime: 5s}}                             | web    | 5
+    plannedEvents: {faults: ["roll-out[web]"], promises: {recoveryTime: 5s}}                             | web db | 70
+    plannedEvents: {faults: [upgrade-from-reference], promises: {recoveryTime: 5s}}                      | web db | 5
+    experiments: {r: {fault: {roll-out: {workload: web}}, promises: {recoveryTime: 4s}}}                 | web    | 4
+    upgrade: {promises: {recoveryTime: 3s}}                                                              | web db | 3
+    """)
+    void anUpgradeHasThePromisesOfARollout(String section, String replaced, int seconds) throws IOException {
+        var file = plan("release", "clients:", section + "\nclients:").file();
+
+        assertThat(file.upgradeReplacing(List.of(replaced.split(" "))).times().recoveryTime())
+                .hasSeconds(seconds);
     }
 
     @Test
-    void podsThatWouldKeepRunningAreNoUpgrade() throws IOException {
-        var upgrade = plan("release", "\n  replicas:", "\n  paused: true\n  replicas:")
-                .upgradeFrom(plan("reference", "a", "a"));
+    void onlyAChangedPodTemplateReplacesAWorkload() throws IOException {
+        var reference = plan("reference", "a", "a").manifests();
 
-        assertThat(upgrade.orElseThrow().obstacle().orElseThrow()).contains("does not replace its pods by itself");
+        assertThat(ChangedWorkloads.between(
+                        reference,
+                        plan("probe", "periodSeconds: 2", "periodSeconds: 9").manifests()))
+                .containsExactly("web");
+        assertThat(ChangedWorkloads.between(
+                        reference, plan("same", "70s", "71s").manifests()))
+                .isEmpty();
+        var image = reference.images().iterator().next();
+        assertThat(ChangedWorkloads.between(reference, reference.withImages(Map.of(image, "web:2"))))
+                .containsExactly("web");
     }
 }

@@ -68,6 +68,12 @@ public record GateResult(
         }
     }
 
+    /** The result of a run that has measured nothing. */
+    public static GateResult unmeasured(String reference) {
+        return new GateResult(
+                List.of(), List.of(), List.of(), List.of(), List.of(), Optional.of(reference), List.of(), List.of());
+    }
+
     /** What the times were compared with. */
     public String other() {
         return reference.isPresent() ? "reference" : "baseline";
@@ -120,7 +126,7 @@ public record GateResult(
                 times.stream().filter(time -> time.baselineMs().isPresent()).count();
         return outcome
                 + (compared == 0
-                        ? (exitCode() == 1 && reference.isPresent()
+                        ? (reference.isPresent()
                                 ? " against the reference " + reference.get()
                                 : "; times were not compared, so a slowdown within the limits would go unseen")
                         : "; " + compared + " of " + times.size() + " times compared with the " + other()

@@ -61,21 +61,33 @@ record AllureResults(Report report) {
         for (var line : report.incomplete()) {
             var id = id(report.folder().name() + "/" + line);
             clear(folder, id);
-            writer.write(incomplete(line, id));
+            writer.write(ofRun("shards", "every shard is complete", Verdict.VOID, line, id)
+                    .setHistoryId(id(line)));
         }
+        var gateId = id(report.folder().name() + "/gate");
+        clear(folder, gateId);
+        report.context()
+                .gate()
+                .ifPresent(gate -> writer.write(ofRun(
+                                "gate",
+                                "the release gate passes",
+                                gate.verdict(),
+                                "Gate " + gate.text() + "\n" + String.join("\n", gate.details()),
+                                gateId)
+                        .setHistoryId(id("gate"))));
         Files.writeString(folder.resolve("executor.json"), executor(), StandardCharsets.UTF_8);
         Files.writeString(folder.resolve("environment.properties"), environment(), StandardCharsets.UTF_8);
     }
 
-    private static TestResult incomplete(String line, String id) {
+    /** A result that belongs to the whole run. */
+    private static TestResult ofRun(String suite, String name, Verdict verdict, String message, String id) {
         return new TestResult()
                 .setUuid(id)
-                .setHistoryId(id(line))
-                .setName("every shard is complete")
-                .setLabels(List.of(createLabel("suite", "shards"), createLabel("framework", "aeterna-chaos")))
+                .setName(name)
+                .setLabels(List.of(createLabel("suite", suite), createLabel("framework", "aeterna-chaos")))
                 .setStage(Stage.FINISHED)
-                .setStatus(status(Verdict.VOID))
-                .setStatusDetails(new StatusDetails().setMessage(line));
+                .setStatus(status(verdict))
+                .setStatusDetails(new StatusDetails().setMessage(message));
     }
 
     /** Allure uses the executor to order and name the runs in its trend. */

@@ -5,6 +5,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.ExperimentResult;
+import aeterna.chaos.report.ReportContext;
 import aeterna.chaos.report.Summary;
 import aeterna.chaos.report.VerdictConditions;
 import aeterna.chaos.verdict.trial.Series;
@@ -12,6 +13,7 @@ import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLOutputFactory;
@@ -31,8 +33,14 @@ public final class JUnitXml {
     private final List<Problem> damage;
 
     private final List<String> incomplete;
+    private final Optional<ReportContext.GateSummary> gate;
 
-    public JUnitXml(List<History> histories, List<Problem> damage, List<String> incomplete) {
+    public JUnitXml(
+            List<History> histories,
+            List<Problem> damage,
+            List<String> incomplete,
+            Optional<ReportContext.GateSummary> gate) {
+        this.gate = gate;
         this.histories = histories;
         scenarios = Series.of(histories);
         this.damage = damage;
@@ -59,9 +67,18 @@ public final class JUnitXml {
         xml.writeCharacters("\n");
         xml.writeStartElement("testsuite");
         attribute(xml, "name", "aeterna-chaos " + setting.run());
-        attribute(xml, "tests", String.valueOf(scenarios.size() + damage.size() + incomplete.size()));
-        attribute(xml, "failures", String.valueOf(count(Verdict.BROKEN)));
-        attribute(xml, "errors", String.valueOf(count(Verdict.VOID) + damage.size() + incomplete.size()));
+        attribute(
+                xml,
+                "tests",
+                String.valueOf(scenarios.size()
+                        + damage.size()
+                        + incomplete.size()
+                        + gate.stream().count()));
+        attribute(xml, "failures", String.valueOf(count(Verdict.BROKEN) + gateCount(Verdict.BROKEN)));
+        attribute(
+                xml,
+                "errors",
+                String.valueOf(count(Verdict.VOID) + gateCount(Verdict.VOID) + damage.size() + incomplete.size()));
         attribute(xml, "skipped", "0");
         attribute(xml, "time", seconds(histories));
         attribute(
@@ -81,6 +98,9 @@ public final class JUnitXml {
         for (var series : scenarios) {
             testcase(xml, series);
         }
+        if (gate.isPresent()) {
+            gate(xml, gate.get());
+        }
         for (var problem : damage) {
             error(xml, "history", "the whole history can be read", problem.getMessage(), problem.remedy());
         }
@@ -88,6 +108,33 @@ public final class JUnitXml {
             error(xml, "shards", "every shard is complete", line, "Rerun the shard, then repeat the merge.");
         }
         xml.writeCharacters("\n");
+        xml.writeEndElement();
+    }
+
+    private long gateCount(Verdict verdict) {
+        return gate.filter(result -> result.verdict() == verdict).stream().count();
+    }
+
+    /** The gate can fail, or leave something out, although every experiment is HELD. */
+    private static void gate(XMLStreamWriter xml, ReportContext.GateSummary gate) throws XMLStreamException {
+        var details = String.join("\n", gate.details());
+        xml.writeCharacters("\n  ");
+        xml.writeStartElement("testcase");
+        attribute(xml, "classname", "gate");
+        attribute(xml, "name", "the release gate passes");
+        attribute(xml, "time", "0.000");
+        if (gate.verdict() == Verdict.HELD) {
+            xml.writeStartElement("system-out");
+            xml.writeCharacters(legal(details));
+            xml.writeEndElement();
+        } else {
+            result(
+                    xml,
+                    gate.verdict() == Verdict.BROKEN ? "failure" : "error",
+                    gate.verdict(),
+                    "Gate " + gate.text(),
+                    details);
+        }
         xml.writeEndElement();
     }
 

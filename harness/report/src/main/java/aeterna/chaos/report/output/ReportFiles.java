@@ -21,7 +21,13 @@ public final class ReportFiles {
             Report.replace(folder.summary(), Summary.of(report).json());
             Report.replace(folder.markdown(), MarkdownSummary.of(report));
             Report.replace(
-                    folder.junit(), new JUnitXml(report.histories(), report.damage(), report.incomplete()).text());
+                    folder.junit(),
+                    new JUnitXml(
+                                    report.histories(),
+                                    report.damage(),
+                                    report.incomplete(),
+                                    report.context().gate())
+                            .text());
             Report.replace(folder.metrics(), Metrics.of(report.histories()));
             Report.replace(folder.page(), Page.of(report));
             new AllureResults(report).write();

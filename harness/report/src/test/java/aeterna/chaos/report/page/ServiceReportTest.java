@@ -187,7 +187,7 @@ class ServiceReportTest {
                 .containsPattern("BROKEN +power-off-node .* tuned timers \\(stock \\+40 s\\) · see \\[1]")
                 .contains(
                         "[1] client db: proves <connections>", "40 s to node failure detection and 320 s to eviction");
-        assertThat(new JUnitXml(histories, List.of(), List.of()).text())
+        assertThat(new JUnitXml(histories, List.of(), List.of(), Optional.empty()).text())
                 .contains(
                         ": web is not Ready. Cause unknown. The fault was: break the fake. [" + TIMERS,
                         "verdict: BROKEN: ",

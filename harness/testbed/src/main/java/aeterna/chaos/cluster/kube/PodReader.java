@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Converts Kubernetes pods to the harness's types. */
 final class PodReader {
@@ -51,7 +52,21 @@ final class PodReader {
                         .orElse(""),
                 trouble(pod),
                 PodStates.of(pod),
-                status.getContainerStatuses().stream().anyMatch(PodStates::hasExited));
+                status.getContainerStatuses().stream().anyMatch(PodStates::hasExited),
+                started(pod));
+    }
+
+    private static List<PodStatus.StartedContainer> started(Pod pod) {
+        var images = Stream.concat(pod.getSpec().getInitContainers().stream(), pod.getSpec().getContainers().stream())
+                .filter(container -> container.getImage() != null)
+                .collect(Collectors.toMap(Container::getName, Container::getImage, (one, same) -> one));
+        return Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream(),
+                        pod.getStatus().getContainerStatuses().stream())
+                .filter(status -> StringUtils.isNotEmpty(status.getImageID()) && images.containsKey(status.getName()))
+                .map(status -> new PodStatus.StartedContainer(
+                        status.getName(), images.get(status.getName()), status.getImageID()))
+                .toList();
     }
 
     /** Prefers a waiting container's reason, then a terminated container's, then a false condition's. */

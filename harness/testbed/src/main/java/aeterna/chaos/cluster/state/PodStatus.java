@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.state;
 
 import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.PodState;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param owner its controller, as {@code kind/name}; empty for a bare pod
  * @param notReadyReason why it is not Ready; empty if it is Ready or its status gives no reason
  * @param awaitsRestart whether a container has exited, and has not been started again yet
+ * @param containers those that have started, including init containers
  */
 public record PodStatus(
         String namespace,
@@ -33,13 +35,22 @@ public record PodStatus(
         String owner,
         String notReadyReason,
         PodState state,
-        boolean awaitsRestart) {
+        boolean awaitsRestart,
+        List<StartedContainer> containers) {
     /** DaemonSet pods and static pods are bound to their nodes, and Job pods run once. */
     private static final Set<String> BOUND_OR_ONCE = Set.of("DaemonSet", "Node", "Job");
 
     public PodStatus {
         labels = Map.copyOf(labels);
     }
+
+    /**
+     * A container that runs or has run.
+     *
+     * @param image as in the pod's spec
+     * @param imageId as the node reports it
+     */
+    public record StartedContainer(String name, String image, String imageId) {}
 
     /** A pod whose state is known only from its readiness. */
     public PodStatus(
@@ -72,7 +83,8 @@ public record PodStatus(
                         terminating
                                 ? PodState.PodStep.TERMINATING
                                 : ready ? PodState.PodStep.READY : PodState.PodStep.UNREADY),
-                false);
+                false,
+                List.of());
     }
 
     /** The hash of its pod template; empty if its controller sets none. */

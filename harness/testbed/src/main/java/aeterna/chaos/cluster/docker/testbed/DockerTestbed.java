@@ -98,6 +98,11 @@ record DockerTestbed(
     }
 
     @Override
+    public String buildOf(String imageId) {
+        return registry.buildOf(imageId);
+    }
+
+    @Override
     public Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
         return NodeCpuWaits.watch(netops, topology, clock, listener);
     }

@@ -109,6 +109,12 @@ final class RegistryClient {
                 && manifest(name.repository(), name.tag()).isPresent();
     }
 
+    /** The build that has the manifest with that digest; empty if this registry did not serve it. */
+    Optional<String> build(ImageReference name) throws IOException {
+        return manifest(name.repository(), name.digest())
+                .map(manifest -> manifest.at("/config/digest").asString());
+    }
+
     private static String key(String kind, String digest) {
         return kind + "-" + digest.replace(':', '-');
     }

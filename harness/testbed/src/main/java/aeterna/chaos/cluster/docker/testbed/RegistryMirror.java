@@ -160,6 +160,17 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
         return incomplete;
     }
 
+    /** See {@link aeterna.chaos.cluster.Testbed#buildOf}. */
+    String buildOf(String imageId) {
+        try {
+            return imageId.contains("@")
+                    ? client().build(ImageReference.parse(imageId)).orElse(imageId)
+                    : imageId;
+        } catch (IOException failed) {
+            throw new UncheckedIOException("the testbed's registry does not respond", failed);
+        }
+    }
+
     /** The nodes ask this registry first, so another build under the same name would be tested unnoticed. */
     private static void leaveToNodes(RegistryClient registry, String reference, Progress progress) {
         var defect = "Docker exports " + reference

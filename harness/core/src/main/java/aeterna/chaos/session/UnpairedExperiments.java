@@ -1,0 +1,46 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.wiring.RunRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The selected experiments that the two versions do not have in common.
+ *
+ * @param ofRelease those that the release adds or changes. They run on the release alone
+ * @param removed those that only the reference has
+ */
+record UnpairedExperiments(Set<String> ofRelease, Set<String> removed) {
+    static UnpairedExperiments of(RunRequest run, StackPlan release, StackPlan reference) {
+        // Java scenarios are the same code for both versions.
+        if (!run.planned().isEmpty()) {
+            return new UnpairedExperiments(Set.of(), Set.of());
+        }
+        var topology = run.testbed().topology();
+        var now = experiments(release.faults(), run.faultSelection(), topology);
+        var before = experiments(
+                reference.faults(),
+                run.faultSelection()
+                        .knownAmong(reference.faults().planned(topology).orElse(List.of())),
+                topology);
+        var removed = new TreeSet<>(before.keySet());
+        removed.removeAll(now.keySet());
+        now.entrySet().removeAll(before.entrySet());
+        return new UnpairedExperiments(now.keySet(), removed);
+    }
+
+    private static Map<String, String> experiments(StackFaults faults, FaultSelection selection, Topology topology) {
+        var byName = new TreeMap<String, String>();
+        selection
+                .planned(faults, topology)
+                .forEach(fault -> byName.put(faults.experimentName(fault), fault.spec() + ", " + faults.hold(fault)));
+        return byName;
+    }
+}

@@ -1,0 +1,114 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.model.Words;
+import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.model.testbed.ImageReference;
+import aeterna.chaos.plan.UpgradePlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
+
+/**
+ * What differs between a release and its reference, as far as that is known without a testbed.
+ *
+ * @param changes the files that differ; empty if the reference is not a revision
+ */
+record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Optional<ChangedFiles> changes) {
+    private static final int NAMED = 3;
+
+    /** Whether both versions deploy the same objects with the same builds. */
+    boolean isNone() {
+        return release.contents().sameAs(reference.contents())
+                && release.builds().equals(reference.builds());
+    }
+
+    /** Whether the release needs no test: both revisions were built, and they deploy and test the same. */
+    boolean isUnchanged(UpgradePlan upgrade) {
+        return isNone()
+                && untestedCode().isEmpty()
+                && changes.filter(files ->
+                                files.deployment().isEmpty() && (files.code().isEmpty() || upgrade.runsSameTasks()))
+                        .isPresent();
+    }
+
+    /** The images that the team supplies for the release, and that differ from the reference's. */
+    Set<String> rebuilt() {
+        return supplied().stream().filter(image -> !isShared(image)).collect(Collectors.toSet());
+    }
+
+    /** Why the release's code may be in none of its images, with the remedy; empty if it is in them. */
+    Optional<String> untestedCode() {
+        var origins = release.origins();
+        var supplied = supplied();
+        var shared = release.images().entrySet().stream()
+                .filter(image -> image.getValue().flavour() == Image.Flavour.REAL)
+                .map(Map.Entry::getKey)
+                .filter(image -> isShared(image)
+                        && !supplied.contains(image)
+                        && !origins.external().contains(image))
+                .sorted()
+                .toList();
+        var code = changes.map(ChangedFiles::code).orElse(List.of());
+        var suspects = shared.stream()
+                .filter(image -> origins.built().containsKey(image)
+                        || origins.named().containsKey(image)
+                        || reference.origins().named().containsKey(image)
+                        || (changes.isEmpty() && hasMovingTag(image))
+                        || (!code.isEmpty()
+                                && (supplied.isEmpty()
+                                        || supplied.stream()
+                                                .anyMatch(own -> owner(own).equals(owner(image))))))
+                .toList();
+        var undeclared = supplied.isEmpty() && origins.external().isEmpty();
+        var changed = code.isEmpty() ? "" : Words.first(NAMED, code) + " changed, but ";
+        if (!suspects.isEmpty()) {
+            return Optional.of(changed + "both versions have one build of " + Words.first(NAMED, suspects));
+        }
+        if (undeclared && !code.isEmpty()) {
+            return Optional.of(changed + "no image is built from this repository");
+        }
+        if (isNone() && (undeclared || changes.isEmpty())) {
+            return Optional.of("both versions have the same manifests and images");
+        }
+        return Optional.empty();
+    }
+
+    /** The images that are known to have the release's code. Equal builds count only if each version has a source of its own. */
+    private Set<String> supplied() {
+        var mine = release.origins();
+        var other = reference.origins();
+        return release.images().keySet().stream()
+                .filter(image -> {
+                    if (mine.built().containsKey(image)) {
+                        return !isShared(image)
+                                || !mine.built().get(image).equals(other.built().get(image));
+                    }
+                    var named = mine.named().get(image);
+                    var otherNamed = other.named().get(image);
+                    return isShared(image)
+                            ? named != null && otherNamed != null && !named.equals(otherNamed)
+                            : named != null || otherNamed != null;
+                })
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isShared(String image) {
+        var build = release.images().get(image).build();
+        return reference.images().values().stream()
+                .anyMatch(other -> other.build().equals(build));
+    }
+
+    /** A tag without a version, such as {@code latest} or {@code dev}, is given to every new build. */
+    private static boolean hasMovingTag(String image) {
+        return ImageReference.parse(image).tag().matches("\\D+") && !image.contains("@");
+    }
+
+    /** What a team's images have in common: {@code acme} in {@code acme/web}, or {@code shop} in {@code shop-web}. */
+    private static String owner(String image) {
+        var name = ImageReference.parse(image).name();
+        return name.contains("/") ? StringUtils.substringBeforeLast(name, "/") : StringUtils.substringBefore(name, "-");
+    }
+}

@@ -1,0 +1,230 @@
+package aeterna.chaos.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.custom.deploy.ImageOverrides;
+import aeterna.chaos.custom.plan.CustomPlan;
+import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.fault.change.ChangeScope;
+import aeterna.chaos.fault.change.VersionStep;
+import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.PlanContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a run with a reference decides before it has a testbed. The release has the images acme/web, acme/worker and postgres. */
+class UpgradeDecisionTest {
+    private static final List<String> IMAGES = List.of("acme/web:TAG", "acme/worker:TAG", "postgres:17");
+    private static final String BOTH = "{acme/web: {run: x}, acme/worker: {run: x}}";
+
+    @TempDir
+    private Path directory;
+
+    private String build = "";
+    private String tag = "1.0";
+    private String name = "shop";
+    private String command = "";
+    private Map<String, String> releaseNames = Map.of();
+    private Map<String, String> referenceNames = Map.of();
+    private UpgradeMode mode = UpgradeMode.ROLL_BACK;
+
+    private ResolvedVersion version(
+            String version, String stack, Map<String, String> named, Collection<String> otherBuilds, int replicas)
+            throws IOException {
+        var folder = Files.createDirectories(directory.resolve(version));
+        var written = IMAGES.stream().map(image -> image.replace("TAG", tag)).toList();
+        Files.writeString(
+                folder.resolve("app.yaml"), """
+            {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+            ---
+            {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: %d, template: {spec: {containers: [
+              {name: a, image: "%s"}, {name: b, image: "%s"}, {name: c, image: "%s"}]}}}}
+            """.formatted(replicas, written.get(0), written.get(1), written.get(2)));
+        var file = Files.writeString(folder.resolve("stack.yaml"), """
+            stack: %s
+            deploy: [app.yaml%s]
+            build: %s
+            clients: {web: {http: "web:80/"}}
+            promises: {recoveryTime: 20s, redundancyTime: 1m}
+            """.formatted(
+                stack, command.isEmpty() ? "" : ", {run: '" + command + "'}", build.isEmpty() ? "null" : build));
+        var request =
+                StackRequest.own(file, List.of(), Duration.ofMinutes(1), false).withImages(named);
+        var plan = new CustomPlan(
+                new PlanContext(Path.of(""), null, ImageMode.OFFLINE, new FakePrograms()),
+                null,
+                request.own().orElseThrow().file(),
+                Optional.empty(),
+                new ImageOverrides(named));
+        plan.validate();
+        var images = new TreeMap<String, Image>();
+        for (var image : written) {
+            var id = image + (otherBuilds.stream().anyMatch(image::startsWith) ? " new" : "");
+            images.put(image, new Image(image, Image.Flavour.REAL, image, id, id));
+        }
+        return new ResolvedVersion(request, plan, images);
+    }
+
+    /** @param changed code, manifest, both or nothing for a revision, and file for another stack file */
+    private VersionDifference difference(String changed, String... otherBuilds) throws IOException {
+        var manifest = changed.matches("manifest|both|file");
+        var files = new ChangedFiles(
+                manifest ? List.of("app.yaml") : List.of(),
+                changed.matches("code|both") ? List.of("main.go") : List.of());
+        return new VersionDifference(
+                version("release", name, releaseNames, List.of(otherBuilds), manifest ? 3 : 2),
+                version("reference", "shop", referenceNames, List.of(), 2),
+                changed.endsWith("file") ? Optional.empty() : Optional.of(files));
+    }
+
+    private String outcome(String changed, String... otherBuilds) throws IOException {
+        var decision = UpgradeDecision.of(difference(changed, otherBuilds), mode, Set.of());
+        return !decision.unproven().isEmpty()
+                ? "unproven"
+                : decision.unchanged() ? "unchanged" : decision.upgrade().isPresent() ? "tested" : "waived";
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''                                          | code      | ''       | unproven
+        ''                                          | both      | ''       | unproven
+        ''                                          | code      | postgres | unproven
+        ''                                          | nothing   | ''       | unproven
+        ''                                          | same file | ''       | unproven
+        ''                                          | manifest  | ''       | tested
+        ''                                          | file      | ''       | tested
+        none                                        | both      | ''       | tested
+        none                                        | code      | ''       | unchanged
+        none                                        | same file | ''       | unproven
+        {postgres: none}                            | both      | ''       | unproven
+        {acme/web: {run: x}}                        | code      | acme/web | unproven
+        {acme/web: {run: x}}                        | code      | ''       | unproven
+        {acme/web: {run: x}, acme/worker: none}     | code      | acme/web | tested
+        {acme/web: {run: x}, acme/worker: {run: x}} | code      | acme/web | tested
+        {acme/web: {run: x}, acme/worker: {run: x}} | both      | ''       | tested
+        {acme/web: {run: x}, acme/worker: {run: x}} | code      | ''       | unchanged
+        """)
+    void codeThatMayBeInNoImageIsUnproven(String builds, String changed, String otherBuild, String expected)
+            throws IOException {
+        build = builds;
+
+        assertThat(otherBuild.isEmpty() ? outcome(changed) : outcome(changed, otherBuild))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aMovingTagIsOneBuildForBothStackFiles() throws IOException {
+        tag = "dev";
+
+        assertThat(outcome("file")).isEqualTo("unproven");
+    }
+
+    @Test
+    void namedImagesCountOnlyIfEachVersionHasItsOwn() throws IOException {
+        releaseNames = Map.of("acme/web", "web:pr", "acme/worker", "worker:pr");
+        assertThat(outcome("code", "acme/")).isEqualTo("tested");
+        assertThat(outcome("code")).isEqualTo("unproven");
+
+        referenceNames = releaseNames;
+        assertThat(outcome("code")).isEqualTo("unproven");
+
+        referenceNames = Map.of("acme/web", "web:main", "acme/worker", "worker:main");
+        assertThat(outcome("code")).isEqualTo("unchanged");
+    }
+
+    @Test
+    void aScriptMayHaveChangedUnseen() throws IOException {
+        build = BOTH;
+        command = "./migrate.sh";
+        assertThat(outcome("code")).isEqualTo("tested");
+
+        command = "kubectl exec deploy/web -- migrate";
+        assertThat(outcome("code")).isEqualTo("unchanged");
+    }
+
+    @Test
+    void onlyTheUserWaivesAStepAndNoWaiverCoversTheCode() throws IOException {
+        name = "store";
+        assertThat(outcome("manifest")).isEqualTo("unproven");
+
+        mode = UpgradeMode.OFF;
+        assertThat(outcome("manifest")).isEqualTo("waived");
+        assertThat(outcome("both")).isEqualTo("unproven");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ROLL_BACK, 0", "FORWARD_ONLY, 1", "OFF, 1"})
+    void aWaivedStepIsListed(UpgradeMode chosen, int lines) throws IOException {
+        assertThat(UpgradeDecision.of(difference("manifest"), chosen, Set.of()).waived())
+                .hasSize(lines);
+    }
+
+    @Test
+    void everyRebuiltImageMustRunInTheUpgrade() throws IOException {
+        build = BOTH;
+        var difference = difference("code", "acme/web", "postgres");
+        var plan = difference
+                .release()
+                .plan()
+                .upgradeFrom(difference.reference().plan())
+                .orElseThrow();
+
+        var expected =
+                new StepImages(difference.reference(), difference.release()).expected(plan, difference.rebuilt(), 0);
+
+        assertThat(expected.required()).containsExactly("acme/web:1.0");
+        assertThat(expected.release()).containsEntry("acme/web:1.0", "acme/web:1.0 new");
+        assertThat(expected.reference()).containsEntry("acme/web:1.0", "acme/web:1.0");
+    }
+
+    @Test
+    void aTagOfBothVersionsGetsTheBuildOfEachStep() throws Exception {
+        var difference = difference("code", "acme/web");
+        var events = new ArrayList<String>();
+        var step = new StepImages(difference.reference(), difference.release())
+                .around(
+                        new VersionStep() {
+                            @Override
+                            public ChangeScope scope() {
+                                return new ChangeScope(List.of(), List.of());
+                            }
+
+                            @Override
+                            public List<String> prepare() {
+                                events.add("prepare");
+                                return List.of();
+                            }
+
+                            @Override
+                            public void forward(Runnable restartReaders) {
+                                events.add("upgrade");
+                            }
+
+                            @Override
+                            public void back(Runnable restartReaders) {
+                                events.add("rollback");
+                            }
+                        },
+                        images -> images.forEach(image -> events.add(image.build())));
+
+        step.prepare();
+        step.forward(() -> {});
+        step.back(() -> {});
+
+        assertThat(events).containsExactly("prepare", "acme/web:1.0 new", "upgrade", "acme/web:1.0", "rollback");
+    }
+}
