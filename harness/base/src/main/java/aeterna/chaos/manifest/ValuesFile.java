@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** A file of values for Helm. */
 record ValuesFile(Path path) {
-    private static final Pattern PASTED = Pattern.compile("(?m)^\\s*```|(^|[-: ])\\u00A0|\\u00A0(#|$)");
+    private static final Pattern PASTED = Pattern.compile("(?m)^\\s*```|^ *\\t|(^|[-: ])\\u00A0|\\u00A0(#|$)");
 
     /** Where a no-break space stands for indentation or a separator. YAML reads it as part of a key or a value. */
     private static final Pattern MISREAD = Pattern.compile("^-?\\u00A0|:\\u00A0|\\u00A0(#|$)");

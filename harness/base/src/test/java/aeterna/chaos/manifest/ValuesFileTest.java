@@ -30,7 +30,8 @@ class ValuesFileTest {
                 "web:\n\u00A0\u00A0replicas: 2",
                 "web:\n  replicas:\u00A02",
                 "a: 1\nreplicas: 2\u00A0",
-                "a: 1\n```\n"
+                "a: 1\n```\n",
+                "a:\n\tb: 1"
             })
     void pastedTextIsRefusedWithItsLine(String text) {
         assertThatThrownBy(() -> options(text, StandardCharsets.UTF_8))

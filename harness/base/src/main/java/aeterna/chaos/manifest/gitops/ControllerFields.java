@@ -23,7 +23,7 @@ final class ControllerFields {
           namePrefix nameSuffix patches path postBuild prune targetNamespace | decryption healthCheckExprs healthChecks ignore interval
           kubeConfig retryInterval serviceAccountName sourceRef suspend timeout validation wait
         postBuild: substitute substituteFrom substituteStrategy
-        Application: destination source sources syncPolicy | ignoreDifferences info project revisionHistoryLimit
+        Application: destination ignoreDifferences source sources syncPolicy | info project revisionHistoryLimit
         source: &source chart directory helm kustomize path ref repoURL targetRevision | name tagPrefix
         sources: *source
         directory: exclude include recurse

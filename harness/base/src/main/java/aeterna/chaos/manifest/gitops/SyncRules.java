@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.FilenameUtils;
 
 /**
  * How Flux or Argo CD updates and deletes objects. Their annotations also count in manifests that the user has rendered.
@@ -88,6 +89,29 @@ public record SyncRules(List<Yaml> owners) {
         return owner().filter(owner -> owner.isTrue("spec", "force")).isPresent()
                 || hasFlux(object, "force", "enabled")
                 || (ownOptions(object).contains("Force=true") && !KubeObjects.isDefinition(object));
+    }
+
+    /** The JSON pointers of the fields that keep their live values in an update. A jq expression counts only if it is a plain path. */
+    public List<String> ignoredFields(Yaml object) {
+        if (!hasOption(object, "RespectIgnoreDifferences=true")) {
+            return List.of();
+        }
+        return owner().stream()
+                .flatMap(owner -> owner.listAt("spec", "ignoreDifferences").stream())
+                .filter(rule -> matches(rule, "group", "", KubeObjects.group(object))
+                        && matches(rule, "kind", "", KubeObjects.kind(object))
+                        && matches(rule, "name", "*", KubeObjects.name(object))
+                        && matches(rule, "namespace", "*", KubeObjects.namespace(object)))
+                .flatMap(rule -> Stream.concat(
+                        rule.textListAt("jsonPointers").stream().filter(pointer -> pointer.startsWith("/")),
+                        rule.textListAt("jqPathExpressions").stream()
+                                .filter(path -> path.matches("(\\.\\w+)+"))
+                                .map(path -> path.replace('.', '/'))))
+                .toList();
+    }
+
+    private static boolean matches(Yaml rule, String key, String otherwise, String value) {
+        return FilenameUtils.wildcardMatch(value, rule.textAt(key).orElse(otherwise));
     }
 
     /** When an object is deleted. The settings of the next version decide, if that still has the owner. */

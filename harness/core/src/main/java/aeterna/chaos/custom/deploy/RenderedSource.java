@@ -1,5 +1,6 @@
 package aeterna.chaos.custom.deploy;
 
+import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.change.HelmRelease;
@@ -155,6 +156,13 @@ public record RenderedSource(
 
     String releaseNamespace() {
         return step.namespace().orElse(namespace);
+    }
+
+    /** Creates the namespace that the entry names, if it is missing. */
+    void createNamespace(Cluster cluster) {
+        step.namespace()
+                .filter(name -> cluster.namespaceAnnotations(name).isEmpty())
+                .ifPresent(name -> cluster.apply(ObjectId.ofNamespace(name).manifest()));
     }
 
     /** The chart's release on a testbed. */

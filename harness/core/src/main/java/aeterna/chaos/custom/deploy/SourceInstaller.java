@@ -32,10 +32,7 @@ record SourceInstaller(
     }
 
     void install() {
-        source.step()
-                .namespace()
-                .filter(name -> cluster().namespaceAnnotations(name).isEmpty())
-                .ifPresent(name -> cluster().apply(ObjectId.ofNamespace(name).manifest()));
+        source.createNamespace(cluster());
         if (source.isChart()) {
             preflight();
             var postRenderer = PostRenderer.invocation(stack.manifests().substitutes(), source);

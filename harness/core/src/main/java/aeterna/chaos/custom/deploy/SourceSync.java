@@ -90,7 +90,7 @@ record SourceSync(
     }
 
     private void write(Yaml object, UpdateMethod method) {
-        var update = update(object);
+        var update = update(object).keeping(source.rules().ignoredFields(next.prepared(source, object)));
         var forces = source.rules().forces(object);
         if (forces && method == UpdateMethod.REPLACE) {
             recreate(object);

@@ -146,6 +146,7 @@ public final class VersionChange implements VersionStep {
                 run(command);
             } else if (step instanceof RenderedSource source) {
                 stale.before(source);
+                source.createNamespace(cluster());
                 var installed = source;
                 if (source.isChart()) {
                     installed = withHelm.apply(new ChartChange(waits, from, to, source));

@@ -3,6 +3,7 @@ package aeterna.chaos.custom.deploy;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Refusal;
@@ -67,6 +68,11 @@ class DeployToolsTest {
                     .put("status", "True");
             storedObjects.put(object);
             record("apply", ObjectId.of(object));
+        }
+
+        @Override
+        public Optional<Map<String, String>> namespaceAnnotations(String name) {
+            return name.equals("jobs") ? Optional.empty() : Optional.of(Map.of());
         }
 
         @Override
@@ -276,6 +282,35 @@ class DeployToolsTest {
             assertThat(requestsOf(change::forward).replace(", ready", "")).isEqualTo(expected);
             assertThat(requestsOf(change::back).replace(", ready", "")).isEqualTo(expected);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'kind: Job, group: batch', true",
+        "'kind: \"*\", group: \"*\", name: migrate', true",
+        "'kind: Job', false"
+    })
+    void argoKeepsTheFieldsThatItIgnores(String rule, boolean kept) throws Exception {
+        var owner = object(
+                "Application",
+                "shop",
+                "",
+                "source: {path: app}, syncPolicy: {syncOptions: [RespectIgnoreDifferences=true]},"
+                        + " ignoreDifferences: [{" + rule
+                        + ", jsonPointers: [/spec/template/spec/containers/0/image]}]");
+        var change = prepared(owner, job("migrate", "", 1), job("migrate", "", 2));
+
+        assertThat(catchThrowable(() -> requestsOf(change::forward)) == null).isEqualTo(kept);
+    }
+
+    @Test
+    void theNamespaceOfANewEntryIsCreated() throws Exception {
+        files.put("extra.yaml", deployment("extra", ""));
+        var change = change(
+                version("reference", "app", ""),
+                version("release", "app, {manifests: extra.yaml, namespace: jobs}", ""));
+
+        assertThat(requestsOf(change::forward)).startsWith("apply jobs, apply extra");
     }
 
     @Test

@@ -8,7 +8,10 @@ import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes one manifest over the object in the cluster. A refusal is a {@link Problem}. */
@@ -17,6 +20,32 @@ public record ObjectUpdate(Cluster cluster, ObjectId id, Yaml manifest) {
             "may not be specified when|may not be used when|only allowed for|more than 1|cannot be both set");
     private static final Pattern INVALID =
             Pattern.compile("immutable|^(Invalid|Required|Unsupported) value|^Forbidden");
+
+    /** The same update, in which the fields at those JSON pointers stay as they are in the cluster. */
+    public ObjectUpdate keeping(List<String> pointers) {
+        var live = pointers.isEmpty()
+                ? Optional.<ObjectNode>empty()
+                : cluster.objects().read(id);
+        if (live.isEmpty()) {
+            return this;
+        }
+        var wanted = json();
+        for (var pointer : pointers.stream().map(JsonPointer::compile).toList()) {
+            var value = live.get().at(pointer);
+            var parent = wanted.at(pointer.head());
+            if (parent instanceof ObjectNode fields && value.isMissingNode()) {
+                fields.remove(pointer.last().getMatchingProperty());
+            } else if (parent instanceof ObjectNode fields) {
+                fields.set(pointer.last().getMatchingProperty(), value);
+            } else if (parent instanceof ArrayNode items
+                    && !value.isMissingNode()
+                    && !wanted.at(pointer).isMissingNode()) {
+                items.set(pointer.last().getMatchingIndex(), value);
+            }
+        }
+        return new ObjectUpdate(
+                cluster, id, manifest.parseGenerated(wanted.toString()).get(0));
+    }
 
     /** As {@code kubectl apply --server-side}. */
     public void applyServerSide() {
