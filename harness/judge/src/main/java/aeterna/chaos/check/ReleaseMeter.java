@@ -97,7 +97,7 @@ public final class ReleaseMeter {
             return moment >= from && moment < until;
         }
 
-        /** An outage that spans both steps is divided between them. A pause without a bad request is the busy host's, and not the release's. */
+        /** An outage that spans both steps is divided between them. A pause without a bad request is the host's. */
         Duration downtime(Outages requests, Function<Outage, Duration> excused) {
             return requests.unbroken().stream()
                     .filter(outage -> requests.hasBadRequest(outage) && outage.from() < until && outage.to() >= from)

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.apache.commons.io.FileUtils;
 import org.apache.commons.lang3.ArrayUtils;
 
-/** A temporary directory for a copy of a repository. Its name has the id of its process, so that a later one can tell if it is abandoned. */
+/** A temporary directory for a copy of a repository. Its name has the id of its process, which tells whether it is abandoned. */
 public record SourceCopy(Path directory) implements AutoCloseable {
     private static final String PREFIX = "reference-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})[-\\d]*");
