@@ -64,7 +64,10 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
         var about = scenario.getAnnotation(ChaosScenario.class);
         var session = session(context);
         // The run may have inherited the topology of a running testbed.
-        requireTopology(scenario, about.topology(), session.testbed().topology(), request.home());
+        // A gate that is decided already has no testbed.
+        if (!about.topology().isEmpty()) {
+            requireTopology(scenario, about.topology(), session.testbed().topology(), request.home());
+        }
         if (!about.usually().isEmpty() && ScenarioRounds.finished(context).isEmpty()) {
             session.ready(name(context), DurationText.parse(about.usually()));
         }

@@ -213,7 +213,8 @@ public final class Experiment {
 
     /**
      * The timeout of each wait in the attempt, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
-     * or a minute more than the promised recovery time if that is longer. But clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.
+     * or a minute more than the promised recovery time if that is longer. But clients that have not recovered are awaited only for three
+     * times their promise, or until the expectation's ceiling.
      */
     public Experiment timeout(Duration limit) {
         return with(next -> {

@@ -119,11 +119,10 @@ public record ReferenceStack(
             return Optional.empty();
         }
         throw repository
-                .map(
-                        found -> new Problem(
-                                "unknown revision '" + source + "': it is neither a stack file nor a commit of "
-                                        + found.root(),
-                                "Check its spelling, or fetch it: `git fetch origin BRANCH:refs/remotes/origin/BRANCH`." + " In GitHub Actions, set fetch-depth: 0 for actions/checkout."))
+                .map(found -> new Problem(
+                        "unknown revision '" + source + "': it is neither a stack file nor a commit of " + found.root(),
+                        "Check its spelling, or fetch it: `git fetch origin BRANCH:refs/remotes/origin/BRANCH`."
+                                + " In GitHub Actions, set fetch-depth: 0 for actions/checkout."))
                 .orElseGet(
                         () -> new Problem(
                                 "--against '" + source + "' is not a file, and git finds no repository at " + within,

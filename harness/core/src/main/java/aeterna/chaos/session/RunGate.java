@@ -95,14 +95,10 @@ public record RunGate(GatePolicy policy, Console console) {
         });
         var untested = rounds.upgrade().map(RoundsFile.UpgradeState::unproven).orElse(List.of());
         untested.forEach(line -> lacking.add("not tested: " + line));
-        // A run that ended before it had a testbed has only the history that says so.
-        var decidedEarly = rounds.upgrade()
-                        .filter(state -> state.unchanged() || !untested.isEmpty())
-                        .isPresent()
-                && run.histories().stream().allMatch(RunRecord::isWithoutTestbed);
-        var measured = decidedEarly
-                ? GateResult.unmeasured(rounds.reference().orElseThrow().name())
-                : rules.compare(run.histories(), scope);
+        var measured =
+                rounds.upgrade().filter(RoundsFile.UpgradeState::withoutTestbed).isPresent()
+                        ? GateResult.unmeasured(rounds.reference().orElseThrow().name())
+                        : rules.compare(run.histories(), scope);
         var result = measured.and(List.of(), lacking).without(notTested(rounds, scope));
         if (rounds.upgrade().filter(RoundsFile.UpgradeState::othersPending).isPresent()) {
             var others = List.of("the other experiments, because the run ended with the upgrade");

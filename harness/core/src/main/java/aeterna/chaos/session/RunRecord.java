@@ -5,7 +5,6 @@ import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
-import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
@@ -32,8 +31,6 @@ import java.util.stream.Stream;
 public final class RunRecord {
     static final DateTimeFormatter RUN_NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
-
-    private static final String NO_TESTBED = "none";
 
     private final RunRequest request;
     private final StackUnderTest tested;
@@ -168,8 +165,8 @@ public final class RunRecord {
                 scenario,
                 Trial.ONLY,
                 seed,
-                NO_TESTBED,
-                "",
+                request.testbed().provider(),
+                request.testbed().topology().name(),
                 request.stack().profile().name(),
                 new TreeMap<>(),
                 expected,
@@ -188,10 +185,6 @@ public final class RunRecord {
                         .toList(),
                 "");
         recordVoid(setting, reason, because);
-    }
-
-    static boolean isWithoutTestbed(History history) {
-        return history.began().setting().provider().equals(NO_TESTBED);
     }
 
     public void close() {

@@ -317,6 +317,8 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             StackRequest wanted, StackPlan plan, Map<String, String> imageIds, ComponentStack stack) {
         var ofStack = plan.conditions(
                 stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
+        var builds = new TreeMap<>(imageIds);
+        builds.replaceAll((reference, build) -> plan.identify(build));
         return wanted.existingCluster()
                 .map(cluster -> cluster.conditions(ofStack))
                 .orElseGet(() -> RunConditions.onTestbed(
@@ -327,7 +329,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
                                         .orElse(List.of()),
                                 stack.adaptations())
                         .withHost(host().speed()))
-                .withImages(imageIds)
+                .withImages(builds)
                 .withRelease(stack.release());
     }
 

@@ -133,7 +133,12 @@ public final class UpgradeRun {
                 && request.trials().usesRounds()
                 && request.planned().isEmpty()
                 && request.shard().isEmpty()
-                && record.earlier(StackVersion.RELEASE).histories().isEmpty();
+                && (isNewRun() || wasDecided());
+        if (wasDecided() && !(decided && !unproven.isEmpty())) {
+            throw new Problem(
+                    "the run " + record.folder().name() + " tested nothing, so it cannot be resumed",
+                    "Omit --resume to start a new run.");
+        }
         if (decided && decision.unchanged()) {
             notTested.clear();
             notTested.add("the upgrade and the experiments, because " + UNCHANGED);
@@ -158,6 +163,17 @@ public final class UpgradeRun {
         return plan.isEmpty() || isCustom() ? Optional.of(state(plan.isPresent())) : Optional.empty();
     }
 
+    private boolean isNewRun() {
+        return record.earlier(StackVersion.RELEASE).histories().isEmpty();
+    }
+
+    private boolean wasDecided() {
+        return RoundsFile.read(record.folder())
+                .upgrade()
+                .filter(RoundsFile.UpgradeState::withoutTestbed)
+                .isPresent();
+    }
+
     /** Whether the gate passes, or is unproven, whatever a testbed would show. */
     public boolean needsNoTestbed() {
         return decided;
@@ -165,7 +181,7 @@ public final class UpgradeRun {
 
     /** Gives a run that needs no testbed the history that says why. */
     public void recordIfNotRun() {
-        if (!decided) {
+        if (!decided || !isNewRun()) {
             return;
         }
         var name = request.stack().own().orElseThrow().file().name() + "." + UpgradePlan.NAME;
@@ -174,10 +190,13 @@ public final class UpgradeRun {
                     name,
                     new Expectation(Expectation.Word.NOT_APPLICABLE, UNCHANGED),
                     Reason.NOT_APPLICABLE,
-                    "not applicable: " + UNCHANGED);
+                    "nothing was run");
         } else {
             record.recordWithoutTestbed(
-                    name, Expectation.held(), Reason.REFUSED, "not run, because no result could pass the gate");
+                    name,
+                    Expectation.held(),
+                    Reason.REFUSED,
+                    "nothing was run, because the gate would be unproven with any result");
         }
     }
 
@@ -201,11 +220,7 @@ public final class UpgradeRun {
 
     private RoundsFile.UpgradeState state(boolean othersPending) {
         return new RoundsFile.UpgradeState(
-                experiment(),
-                List.copyOf(notTested),
-                List.copyOf(unproven),
-                othersPending,
-                decided && unproven.isEmpty());
+                experiment(), List.copyOf(notTested), List.copyOf(unproven), othersPending, decided);
     }
 
     private void store(RoundsFile.UpgradeState state) {

@@ -83,8 +83,7 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
         return release.images().keySet().stream()
                 .filter(image -> {
                     if (mine.built().containsKey(image)) {
-                        return !isShared(image)
-                                || !mine.built().get(image).equals(other.built().get(image));
+                        return !isShared(image) || isBuiltTwice(image);
                     }
                     var named = mine.named().get(image);
                     var otherNamed = other.named().get(image);
@@ -93,6 +92,16 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
                             : named != null || otherNamed != null;
                 })
                 .collect(Collectors.toSet());
+    }
+
+    /** Whether other sources gave the reference the same build. */
+    private boolean isBuiltTwice(String image) {
+        var build = release.images().get(image).build();
+        var context = release.origins().built().get(image);
+        return reference.origins().built().entrySet().stream()
+                .anyMatch(
+                        other -> reference.images().get(other.getKey()).build().equals(build)
+                                && !other.getValue().equals(context));
     }
 
     private boolean isShared(String image) {

@@ -147,6 +147,15 @@ class UpgradeDecisionTest {
     }
 
     @Test
+    void aNamedReferenceThatIsTheReleasesOwnBuildProvesNothing() throws IOException {
+        build = BOTH;
+        referenceNames = Map.of("acme/web", "acme/web:latest");
+
+        assertThat(outcome("code")).isEqualTo("unproven");
+        assertThat(outcome("code", "acme/web")).isEqualTo("tested");
+    }
+
+    @Test
     void aScriptMayHaveChangedUnseen() throws IOException {
         build = BOTH;
         command = "./migrate.sh";

@@ -44,19 +44,19 @@ public record RoundsFile(
      * @param notTested one line for each part of the test that is left out by the user's choice
      * @param unproven one line for each part that is left out for another reason
      * @param othersPending whether the run has not got beyond the upgrade, so that its other experiments are not known
-     * @param unchanged whether both revisions were built and deploy the same, so that nothing was run
+     * @param withoutTestbed whether the run ended before it had a testbed, because nothing differs or no result could pass
      */
     public record UpgradeState(
             Optional<String> experiment,
             List<String> notTested,
             List<String> unproven,
             boolean othersPending,
-            Boolean unchanged) {
+            Boolean withoutTestbed) {
         public UpgradeState {
             notTested = List.copyOf(notTested);
             // Format 2 lacks these.
             unproven = unproven == null ? List.of() : List.copyOf(unproven);
-            unchanged = Boolean.TRUE.equals(unchanged);
+            withoutTestbed = Boolean.TRUE.equals(withoutTestbed);
         }
     }
 

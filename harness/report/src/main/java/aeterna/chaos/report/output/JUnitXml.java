@@ -1,5 +1,6 @@
 package aeterna.chaos.report.output;
 
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
@@ -42,7 +43,13 @@ public final class JUnitXml {
             Optional<ReportContext.GateSummary> gate) {
         this.gate = gate;
         this.histories = histories;
-        scenarios = Series.of(histories);
+        // A gate that passes without a testbed has only a placeholder, which would turn its test report red.
+        var passed = gate.filter(result -> result.exitCode() == 0).isPresent();
+        scenarios = Series.of(histories).stream()
+                .filter(series -> !passed
+                        || series.verdict() != Verdict.VOID
+                        || series.decisive().first(Entry.PhaseBegan.class).isPresent())
+                .toList();
         this.damage = damage;
         this.incomplete = incomplete;
     }
