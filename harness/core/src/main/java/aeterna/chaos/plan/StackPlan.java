@@ -93,6 +93,11 @@ public interface StackPlan {
         return new ImageUse(images.values(), Set.of(), true);
     }
 
+    /** The hooks that only an upgrade or a rollback to this version runs. */
+    default List<Yaml> upgradeOnly() {
+        return List.of();
+    }
+
     /** How an upgrade or a rollback to this version uses the images from {@link #withUpgradeImages}. */
     default ImageUse upgradeImageUse(Map<String, Image> images) {
         return imageUse(images);

@@ -27,8 +27,8 @@ public interface UpgradePlan {
     /** Whether a step deploys the image with that key, which is one of either version. */
     boolean deploys(String image);
 
-    /** Whether its hooks and commands are known to do the same in both versions. */
-    default boolean runsSameTasks() {
+    /** Whether its commands read only the files that they name. */
+    default boolean commandsReadNoCode() {
         return false;
     }
 

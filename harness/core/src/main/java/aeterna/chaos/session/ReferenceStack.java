@@ -197,6 +197,10 @@ public record ReferenceStack(
     private static void requireComparable(RunRequest run, StackRequest request, StackPlan plan) {
         requireDeployable(request);
         plan.validate();
+        // A stack file's timers describe production as it is now, so the release's apply to both versions.
+        if (request.own().isPresent()) {
+            return;
+        }
         Map.of("timers", TestbedDefaults.TIMERS, "topology", TestbedDefaults.TOPOLOGY)
                 .forEach((key, usual) -> {
                     var mine = request.profile().testbed().getOrDefault(key, usual);
@@ -229,7 +233,7 @@ public record ReferenceStack(
 
     /** Says in what the versions differ. */
     public void announce(ResolvedVersion release, ResolvedVersion reference, Console console) {
-        var manifests = release.contents().sameAs(reference.contents());
+        var manifests = release.deploysSameAs(reference);
         var images = release.builds().equals(reference.builds());
         var line = "the reference " + identity.name() + " has " + (manifests ? "the same" : "other") + " manifests and "
                 + (images ? "the same" : "other") + " images";

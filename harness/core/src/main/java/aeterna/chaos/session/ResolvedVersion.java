@@ -32,6 +32,13 @@ public record ResolvedVersion(StackRequest request, StackPlan plan, Map<String, 
                         Map.Entry::getKey, image -> image.getValue().id()));
     }
 
+    /** Whether both have the same manifests, hooks and commands. */
+    boolean deploysSameAs(ResolvedVersion other) {
+        return contents().sameAs(other.contents())
+                && new StackContents(plan.upgradeOnly(), List.of())
+                        .sameAs(new StackContents(other.plan.upgradeOnly(), List.of()));
+    }
+
     ImageOrigins origins() {
         return plan.imageOrigins(request.flavours());
     }

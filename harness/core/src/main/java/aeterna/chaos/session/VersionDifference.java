@@ -21,16 +21,15 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
 
     /** Whether both versions deploy the same objects with the same builds. */
     boolean isNone() {
-        return release.contents().sameAs(reference.contents())
-                && release.builds().equals(reference.builds());
+        return release.deploysSameAs(reference) && release.builds().equals(reference.builds());
     }
 
     /** Whether the release needs no test: both revisions were built, and they deploy and test the same. */
     boolean isUnchanged(UpgradePlan upgrade) {
         return isNone()
                 && untestedCode().isEmpty()
-                && changes.filter(files ->
-                                files.deployment().isEmpty() && (files.code().isEmpty() || upgrade.runsSameTasks()))
+                && changes.filter(files -> files.deployment().isEmpty()
+                                && (files.code().isEmpty() || upgrade.commandsReadNoCode()))
                         .isPresent();
     }
 

@@ -99,6 +99,11 @@ public final class CustomPlan implements StackPlan {
         return upgradeHooks;
     }
 
+    @Override
+    public List<Yaml> upgradeOnly() {
+        return upgradeHooks().objects();
+    }
+
     private CustomManifests withUpgradeHooks() {
         var all = Stream.concat(manifests().objects().stream(), upgradeHooks().objects().stream());
         return new CustomManifests(

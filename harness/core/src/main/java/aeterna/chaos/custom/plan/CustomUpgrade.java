@@ -11,7 +11,6 @@ import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.DeclaredExperiments;
-import aeterna.chaos.plan.StackContents;
 import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
@@ -76,10 +75,8 @@ record CustomUpgrade(CustomPlan reference, CustomPlan release) implements Upgrad
     }
 
     @Override
-    public boolean runsSameTasks() {
-        return commands().allMatch(SetupCommand::namesAllItReads)
-                && new StackContents(release.upgradeHooks().objects(), List.of())
-                        .sameAs(new StackContents(reference.upgradeHooks().objects(), List.of()));
+    public boolean commandsReadNoCode() {
+        return commands().allMatch(SetupCommand::namesAllItReads);
     }
 
     private Stream<SetupCommand> commands() {
