@@ -27,6 +27,7 @@ import aeterna.chaos.session.testbed.ImageOutlook;
 import aeterna.chaos.session.testbed.Leftovers;
 import aeterna.chaos.session.testbed.LocalTestbeds;
 import aeterna.chaos.session.testbed.MetricsAddOn;
+import aeterna.chaos.session.testbed.PolicySelfTest;
 import aeterna.chaos.session.testbed.StorageAddOn;
 import aeterna.chaos.session.testbed.WatcherProcess;
 import aeterna.chaos.time.Clock;
@@ -161,6 +162,10 @@ public final class Harness {
     /** What the testbed could do after {@code up}. Nothing is pulled, built or created. */
     public Set<Capability> expectedCapabilities(TestbedRequest request) {
         return testbeds.expectedCapabilities(provider(Progress.none()).inherit(request));
+    }
+
+    PolicySelfTest policies() {
+        return testbeds.policies();
     }
 
     StorageAddOn storage() {

@@ -304,7 +304,7 @@ public final class ScenarioRuns {
                                         .toList(),
                                 setup.testbed()::buildOf,
                                 time));
-        setup.maskChangeOf(setting.scenario());
+        setup.prepareChangeOf(setting.scenario());
         var explained = upgrade.map(UpgradeTrial::explained).orElseGet(setup::selected);
         var inspection = Optional.of(new PodInspection(setup.testbed(), namespaces, time))
                 .filter(any -> setup.testbed().disposable());

@@ -273,6 +273,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         var use = plan.imageUse(images());
         ensureOn(other, plan.addOns(wanted.profile()), () -> onNodes.beforeDeployment(use, harness::imagesInDocker));
         var stack = redeploy(stackOn(other, wanted.profile()));
+        // A command or an operator may have created a policy that no manifest has.
+        var policies = Stream.concat(
+                selected().contents().objects().stream(), other.cluster().networkPolicies(plan.namespace()).stream());
+        harness.policies().requireFor(policies.toList(), other, progress, clock);
         images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.build()));
         imageIds.putAll(onNodes.afterDeployment());
         return stack;
@@ -281,6 +285,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     /** Loads the images and add-ons of a version that will be deployed over another one. No stack may be deployed yet. */
     void provide(ResolvedVersion version, Collection<Image> further) {
         secrets.add(version.contents().objects());
+        harness.policies().requireFor(version.contents().objects(), testbed, progress, clock);
         var use = version.plan().imageUse(version.images());
         var all = Stream.concat(use.inPods().stream(), further.stream()).toList();
         var onNodes = new TestbedImages(testbed, version.plan().namespace(), clock, progress);
@@ -416,9 +421,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         return secrets.mask();
     }
 
-    /** Adds the credentials of the objects that an experiment applies. */
-    void maskChangeOf(String experiment) {
+    /** Prepares for the objects that an experiment applies: masks their credentials, and tests that their policies are enforced. */
+    void prepareChangeOf(String experiment) {
         secrets.add(plan.appliedBy(experiment));
+        harness.policies().requireFor(plan.appliedBy(experiment), testbed, progress, clock);
     }
 
     /** Where the time outside experiments went. */

@@ -197,6 +197,10 @@ public final class LocalTestbeds {
         return new StorageAddOn(addOns(), images::ensure);
     }
 
+    public PolicySelfTest policies() {
+        return new PolicySelfTest(images::ensure);
+    }
+
     public MetricsAddOn metrics() {
         return new MetricsAddOn(
                 addOns(),

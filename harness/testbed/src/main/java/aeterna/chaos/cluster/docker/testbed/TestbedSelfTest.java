@@ -68,7 +68,6 @@ public record TestbedSelfTest(
             if (withVolumes) {
                 require("a volume is mounted after a boot", this::notMounted);
             }
-            checkNetworkPolicy();
         }
         cluster.delete(manifest);
         if (withVolumes) {
@@ -85,6 +84,27 @@ public record TestbedSelfTest(
             cluster.delete(server(true));
         }
         checkVolumeRemoval();
+    }
+
+    /** Checks only that NetworkPolicies are enforced, and does not disturb other pods. */
+    public void runForPolicies() {
+        var manifest = client() + "---\n" + server(false);
+        var policy = """
+            apiVersion: networking.k8s.io/v1
+            kind: NetworkPolicy
+            metadata: {name: %2$s, namespace: %1$s}
+            spec: {podSelector: {matchLabels: {app: %2$s}}, policyTypes: [Ingress]}
+            """.formatted(NAMESPACE, SERVER);
+        try {
+            apply(manifest);
+            require("a pod reaches a pod on another node", this::noResponse);
+            apply(policy);
+            require("a NetworkPolicy blocks a connection", this::stillResponds);
+            cluster.delete(policy);
+            require("a deleted NetworkPolicy blocks nothing", this::noResponse);
+        } finally {
+            cluster.delete(manifest + "---\n" + policy);
+        }
     }
 
     private void apply(String manifest) {
@@ -125,19 +145,6 @@ public record TestbedSelfTest(
             end.accept(List.of(serverNode));
         }
         require(ends, this::noResponse);
-    }
-
-    private void checkNetworkPolicy() {
-        var policy = """
-            apiVersion: networking.k8s.io/v1
-            kind: NetworkPolicy
-            metadata: {name: %2$s, namespace: %1$s}
-            spec: {podSelector: {matchLabels: {app: %2$s}}, policyTypes: [Ingress]}
-            """.formatted(NAMESPACE, SERVER);
-        apply(policy);
-        require("a NetworkPolicy blocks a connection", this::stillResponds);
-        cluster.delete(policy);
-        require("a deleted NetworkPolicy blocks nothing", this::noResponse);
     }
 
     private String notMounted() {

@@ -108,8 +108,6 @@ class TestbedSelfTestTest {
                 "a node powers off",
                 "a node boots again",
                 "a volume is mounted after a boot",
-                "a NetworkPolicy blocks a connection",
-                "a deleted NetworkPolicy blocks nothing",
                 "a volume is removed"
             })
     void eachCheckCanFail(String check) {
@@ -118,6 +116,14 @@ class TestbedSelfTestTest {
                 .hasMessageContaining("failed the self-test '" + check + "'");
         assertThat(machines.all().get(0).available()).isTrue();
         assertThat(time.since(began)).isLessThan(Duration.ofMinutes(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a NetworkPolicy blocks a connection", "a deleted NetworkPolicy blocks nothing"})
+    void policiesAreTestedOnlyOnRequest(String check) {
+        var selfTest = withDefectIn(check);
+        selfTest.run(false, true);
+        assertThatThrownBy(selfTest::runForPolicies).hasMessageContaining(check);
     }
 
     @Test
