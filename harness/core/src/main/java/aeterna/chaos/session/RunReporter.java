@@ -66,11 +66,16 @@ public final class RunReporter {
                 gated.map(GateFile::result).map(ReportContext.GateSummary::of)));
     }
 
-    /** Prints and writes the report of a run that has just ended. */
+    /**
+     * Prints and writes the report of a run that has just ended.
+     *
+     * @param interrupted whether the process is ending, so that no gate will print the last line
+     */
     public RunResult finish(
             RunDirectory folder,
             CatalogueNames catalogue,
             RunRequest request,
+            boolean interrupted,
             Console console,
             ConsoleResults results,
             Progress progress,
@@ -81,7 +86,7 @@ public final class RunReporter {
             ReportFiles.write(report);
         } else {
             writeResults(report, results, progress);
-            if (request.trials().gate().isEmpty()) {
+            if (interrupted || request.trials().gate().isEmpty()) {
                 printSummary(report, clock.since(began), console);
             }
             request.report()

@@ -387,7 +387,15 @@ public final class Session {
             record.close();
             var result = shard.idle()
                     ? new RunResult(folder(), List.of())
-                    : reporter.finish(folder(), catalogue, request, console, results, progress, time);
+                    : reporter.finish(
+                            folder(),
+                            catalogue,
+                            request,
+                            interrupted || end.ending(),
+                            console,
+                            results,
+                            progress,
+                            time);
             if (!interrupted && !end.ending()) {
                 shard.finish(result.histories().size());
             }
