@@ -10,6 +10,7 @@ import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.model.testbed.ImageIds;
 import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.stack.images.ImageLoaderPods.LoaderPlace;
 import aeterna.chaos.stack.images.ImageLoaderPods.NodePull;
@@ -48,6 +49,9 @@ public final class TestbedImages {
     /** The builds of the images from Docker, by normalized reference. */
     private final Map<String, String> ids = new TreeMap<>();
 
+    /** The images that the nodes pull in place of Docker's incomplete copies, by normalized reference. */
+    private final Map<String, Image> leftToNodes = new TreeMap<>();
+
     /** @throws Problem in an existing cluster */
     public TestbedImages(Testbed testbed, String namespace, Timekeeper clock, Progress progress) {
         testbed.requireDisposable();
@@ -79,6 +83,7 @@ public final class TestbedImages {
         loaded.save();
         for (var remote : testbed.provide(images, progress)) {
             var reference = ImageReference.normalized(remote.reference());
+            leftToNodes.put(reference, remote);
             ids.remove(reference);
             changed.remove(reference);
             loaded.set(LoadedImages.PODS, reference, "");
@@ -114,8 +119,19 @@ public final class TestbedImages {
                 .forEach(container -> all.put(
                         ImageReference.normalized(container.reference()),
                         container.id().replaceFirst(".*@", "")));
+        leftToNodes.forEach((reference, image) -> requireSameBuild(image, all.get(reference)));
         all.putAll(ids);
         return all;
+    }
+
+    /** In the store that has incomplete images, Docker's id is the digest that the registry has for the same build. */
+    private static void requireSameBuild(Image inDocker, String pulled) {
+        if (pulled != null && !pulled.equals(inDocker.id()) && !pulled.equals(inDocker.build())) {
+            throw new Problem(
+                    "Docker's copy of " + inDocker.reference() + " is incomplete, and the nodes pulled another build: "
+                            + ImageIds.abbreviated(pulled + " instead of " + inDocker.id()),
+                    "Push your build, or pull the published one. Then run `./chaos down` and try again.");
+        }
     }
 
     private void remember(Image image) {

@@ -10,6 +10,7 @@ import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.yaml.Yaml;
@@ -131,22 +132,25 @@ class TestbedImagesTest {
     }
 
     @Test
-    void anImageThatDockerCannotSupplyIsPulledByTheNodesAndReportedWithTheirDigest() {
+    void anImageThatDockerCannotSupplyIsPulledByTheNodesIfItIsTheSameBuild() {
         var whole = testbed;
         testbed = (Testbed) Proxy.newProxyInstance(
                 Testbed.class.getClassLoader(),
                 new Class<?>[] {Testbed.class},
                 (proxy, method, arguments) ->
                         method.getName().equals("provide") ? arguments[0] : method.invoke(whole, arguments));
-        var images = deploy("incomplete", "app:dev");
+        var images = deploy("sha256:pulled", "app:dev");
         running("db", "StatefulSet/db", "app:dev");
         assertThat(images.afterDeployment()).containsEntry("app:dev", "sha256:pulled");
         assertThat(pulls)
                 .contains("node-2 app:dev IfNotPresent kube-system")
                 .noneMatch(pull -> pull.contains("Always"));
 
-        deploy("incomplete", "app:dev");
+        deploy("sha256:pulled", "app:dev");
         assertThat(cluster.podImages).containsOnlyKeys("db");
+
+        assertThatThrownBy(deploy("sha256:unpublished", "app:dev")::afterDeployment)
+                .isInstanceOf(Problem.class);
     }
 
     @Test

@@ -184,9 +184,8 @@ record RegistryMirror(DockerEngine engine, String testbed, Timekeeper time) {
         } catch (IOException failed) {
             throw notUploaded(reference, failed);
         }
-        progress.report(
-                "warning: " + defect + ". The nodes pull the image from its own registry, without your Docker settings."
-                        + " They get the build that is published there");
+        progress.report("warning: " + defect
+                + ". The nodes pull the image from its own registry, without your Docker settings");
     }
 
     private static Problem notUploaded(String reference, IOException failed) {
