@@ -146,7 +146,7 @@ public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy
                     "clients would reach the testbed at " + host + ", but " + BIND_ADDRESS
                             + (bindAddress.isEmpty() ? " is not set" : " is no IPv4 address"),
                     "Set it to the address on which the Docker host may publish the testbed's ports, or to 0.0.0.0 for all."
-                            + " Whoever can reach that address can reach the stack and its databases."
+                            + " Any machine that reaches that address can reach the stack and its databases."
                             + " With Docker Desktop and host.docker.internal, use 127.0.0.1.");
         }
         return bindAddress;
