@@ -5,9 +5,11 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"slices"
 	"strings"
+	"time"
 )
 
 // storageReport lists where the pods of a node can keep data.
@@ -23,7 +25,12 @@ type podMount struct {
 	Path string `json:"path"`
 	// Volume is empty for a mount of the node's own disk, such as an emptyDir or a hostPath.
 	Volume string `json:"volume"`
+	// IdleMillis is the time since a file in the mount was last modified, or -1 if it has no file.
+	IdleMillis int64 `json:"idle_millis"`
 }
+
+// mostFiles bounds the search for a mount's newest file, because a hostPath can be the node's whole disk.
+const mostFiles = 50_000
 
 // parseContainers parses one or more --container flags, and any flags that more defines.
 func parseContainers(command string, args []string, more func(*flag.FlagSet)) ([]string, error) {
@@ -76,6 +83,7 @@ func storageOf(container string) (storageReport, error) {
 		report.Volumes = append(report.Volumes, v.name)
 		byDevice[deviceNumbers(v.device)] = v.name
 	}
+	seen := map[podMount]bool{}
 	processes, err := processesIn(container)
 	for _, p := range processes {
 		// The runtime's helper is in the pod's cgroup while it still has the node's mounts.
@@ -84,12 +92,43 @@ func storageOf(container string) (storageReport, error) {
 		}
 		text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/mountinfo", p.pid)) // it may have ended
 		for _, mount := range dataMounts(p.podUID(), string(text), byDevice) {
-			if !slices.Contains(report.Mounts, mount) {
+			if !seen[mount] {
+				seen[mount] = true
+				mount.IdleMillis = idleMillis(fmt.Sprintf("/proc/%d/root", p.pid), mount.Path)
 				report.Mounts = append(report.Mounts, mount)
 			}
 		}
 	}
 	return report, err
+}
+
+// idleMillis follows no link, and ignores files that vanish during the search.
+func idleMillis(containerRoot, path string) int64 {
+	root, err := os.OpenRoot(containerRoot)
+	if err != nil {
+		return -1
+	}
+	defer root.Close()
+	var newest time.Time
+	visited := 0
+	_ = fs.WalkDir(root.FS(), path[1:], func(_ string, entry fs.DirEntry, err error) error {
+		if visited++; visited > mostFiles {
+			// The rest may have a file that is being written.
+			newest = time.Now()
+			return fs.SkipAll
+		}
+		if err != nil || !entry.Type().IsRegular() {
+			return nil
+		}
+		if info, err := entry.Info(); err == nil && info.ModTime().After(newest) {
+			newest = info.ModTime()
+		}
+		return nil
+	})
+	if newest.IsZero() {
+		return -1
+	}
+	return max(0, time.Since(newest).Milliseconds())
 }
 
 // dataMounts leaves out what a reboot discards (the container's root and memory), and the files that the kubelet provides.
@@ -109,7 +148,7 @@ func dataMounts(pod, mountinfo string, volumeByDevice map[string]string) []podMo
 		provided := slices.Contains([]string{"", "proc", "sys", "dev"}, top) ||
 			slices.Contains([]string{"/etc/hosts", "/etc/hostname", "/etc/resolv.conf"}, point)
 		if volume != "" || (!provided && kind != "tmpfs") {
-			mounts = append(mounts, podMount{pod, point, volume})
+			mounts = append(mounts, podMount{Pod: pod, Path: point, Volume: volume})
 		}
 	}
 	return mounts

@@ -1,5 +1,5 @@
-# Like `recommended`, with a planted defect: PostgreSQL acknowledges commits that are only in the page cache. Faults that keep the page
-# cache do not show it. The power cuts of PowerCutScenario catch it, and may leave the database unusable.
+# Like `recommended`, with a planted defect: PostgreSQL acknowledges commits that are only in the page cache. Faults that keep the power
+# on do not show it. The power cuts of PowerCutScenario catch it, and may leave the database unusable.
 basedOn: recommended
 testbed: {timers: tuned}
 

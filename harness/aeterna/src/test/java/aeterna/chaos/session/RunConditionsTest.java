@@ -69,7 +69,7 @@ class RunConditionsTest {
                         .withComponents(
                                 List.of("postgres", "pooler", "qdrant", "api", "backup"),
                                 List.of("cache", "monitoring", "opal"))
-                        .withFaultRevision(2));
+                        .withFaultRevision(3));
     }
 
     @Test
@@ -78,7 +78,7 @@ class RunConditionsTest {
                         madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of()), List.of(), List.of()))
                 .isEqualTo(new ExperimentConditions(
                                 "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), "")
-                        .withFaultRevision(2));
+                        .withFaultRevision(3));
     }
 
     @Test

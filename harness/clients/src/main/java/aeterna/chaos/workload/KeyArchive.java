@@ -109,12 +109,8 @@ final class KeyArchive {
 
     /** A small sample for the clients to read. The next check reads it first, so it tells a loss from an outage for each of its keys. */
     synchronized List<LedgerKey> reserveSample() {
-        reserved = smallSample();
+        reserved = sample(2, SMALL_SAMPLE, List.of());
         return reserved;
-    }
-
-    synchronized List<LedgerKey> smallSample() {
-        return sample(2, SMALL_SAMPLE, List.of());
     }
 
     /** A new sample from the first experiment, whose keys have been through every fault and compaction, the latest, and some others. */

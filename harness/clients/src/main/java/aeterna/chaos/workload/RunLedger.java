@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * The acknowledged writes of a whole run. It carries them from one experiment to the next, so that each also checks old data. Only one
@@ -50,6 +51,7 @@ public final class RunLedger {
     private DataOutcome outcome = DataOutcome.INTACT;
     private ToLongFunction<String> lossAllowedSince = client -> Long.MAX_VALUE;
     private boolean disturbed;
+    private boolean userCodeRan;
     private int rollbacks;
     private LedgerOwner owner = new LedgerOwner() {};
 
@@ -99,13 +101,15 @@ public final class RunLedger {
             part.written().ifPresent(data -> {
                 var archive = archives.computeIfAbsent(data.client(), client -> new KeyArchive(client.hashCode()));
                 archive.expire(acknowledged -> data.expired(acknowledged, time.nanos()));
-                // A search is about any loss, whichever of its events caused it.
-                if (archive.unwatched() || (disturbed && !safetyOnly)) {
-                    confirm(data, archive, time, recorder);
-                }
                 var shared = archive.reserveSample();
-                shared.forEach(data::recall);
-                part.shareOldKeys(shared.stream()
+                // A search is about any loss, whichever of its events caused it.
+                var intact = !(archive.unwatched() || ((disturbed || userCodeRan) && !safetyOnly))
+                        || confirm(data, archive, shared, time, recorder);
+                if (intact) {
+                    shared.forEach(data::recall);
+                }
+                // Readers of missing keys would make the baseline unsteady.
+                part.shareOldKeys((intact ? shared.stream() : Stream.<LedgerKey>empty())
                         .filter(key -> !data.expired(key.acknowledged(), time.nanos() + SHARED_LIFE.toNanos()))
                         .map(LedgerKey::key)
                         .toList());
@@ -132,31 +136,42 @@ public final class RunLedger {
         outcome = DataOutcome.INTACT;
         lossAllowedSince = client -> Long.MAX_VALUE;
         disturbed = false;
+        userCodeRan = false;
         rollbacks = 0;
         return checked;
     }
 
-    /** Forgets keys that are gone before the fault, because this experiment did not lose them. */
-    private static void confirm(WrittenData data, KeyArchive archive, Timekeeper time, Recorder recorder) {
+    /**
+     * Whether old keys are intact before the fault. Missing ones stay in the ledger, so that this experiment reports them. They are
+     * forgotten only if their deletion was allowed: in an experiment that promised nothing about them, or by the user's own code.
+     */
+    private boolean confirm(
+            WrittenData data, KeyArchive archive, List<LedgerKey> keys, Timekeeper time, Recorder recorder) {
         var end = time.nanos() + CONFIRMATION.toNanos();
-        var sample = archive.smallSample().stream()
+        var sample = keys.stream()
                 .filter(key -> !data.expired(key.acknowledged(), end))
                 .toList();
         if (sample.isEmpty()) {
-            return;
+            return true;
         }
         var intact = time.eventually(
                 CONFIRMATION,
                 Duration.ofSeconds(1),
                 () -> time.within(CONFIRMATION, () -> data.holds(sample)),
                 any -> true);
-        if (!intact.orElse(false)) {
-            archive.clear();
-            recorder.record(new RunEvent.NotTested(
-                    time.nanos(),
-                    "old data not checked: keys of " + data.client() + " were "
-                            + (intact.isPresent() ? "missing" : "unreadable") + " before the fault"));
+        if (intact.orElse(false)) {
+            return true;
         }
+        var found = "keys of " + data.client() + " were " + (intact.isPresent() ? "missing" : "unreadable")
+                + " before the fault";
+        if (disturbed && !archive.unwatched()) {
+            recorder.record(
+                    new RunEvent.NotTested(time.nanos(), found + ", after the harness had moved or repaired pods"));
+        } else {
+            archive.clear();
+            recorder.record(new RunEvent.NotTested(time.nanos(), "old data not checked: " + found));
+        }
+        return false;
     }
 
     /** A check for {@link LedgerReader} of old keys and of those acknowledged so far, while the clients keep running. */
@@ -195,7 +210,12 @@ public final class RunLedger {
         }
     }
 
-    /** Something other than a fault may have deleted data since the last check, so the next experiment looks before its fault. */
+    /** A scenario's own code may have deleted data, or given an earlier client's name to another store. */
+    public synchronized void userCodeRan() {
+        userCodeRan = true;
+    }
+
+    /** The harness has moved or repaired pods. The next experiment then says whether a loss is older than its fault. */
     public synchronized void disturbed() {
         disturbed = true;
     }

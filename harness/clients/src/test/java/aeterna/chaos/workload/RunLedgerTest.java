@@ -230,7 +230,7 @@ class RunLedgerTest {
         assertThat(new HashSet<>(read).equals(new HashSet<>(all))).isTrue();
         assertThat(batches.get(0))
                 .hasSize(32)
-                .isNotEqualTo(archive.smallSample())
+                .isNotEqualTo(archive.reserveSample())
                 .map(LedgerKey::origin)
                 .containsOnly("s0", "s49");
         archive.clear();

@@ -11,7 +11,6 @@ import aeterna.chaos.custom.connect.StackObjects;
 import aeterna.chaos.custom.connect.WriteProof;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.OrderedInstallation;
-import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
@@ -40,7 +39,7 @@ public final class CustomComponent
     private final List<String> controllers;
     private final List<String> deployments;
     private final ClientPlacement clientSide;
-    private final Observer connections;
+    private final ConnectionWatch connections;
     private final Leaders leaders;
     private final List<SteadyCheck> proofs;
     private final Optional<Installation> installation;
@@ -101,7 +100,7 @@ public final class CustomComponent
         return clientSide;
     }
 
-    public Observer connections() {
+    public ConnectionWatch connections() {
         return connections;
     }
 

@@ -95,8 +95,7 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
         if (type.equals(Timekeeper.class)) {
             return session.time();
         }
-        // A scenario's own code may delete data, or use an earlier endpoint's name for another store.
-        session.ledger().disturbed();
+        session.ledger().userCodeRan();
         if (!scenario.getName().startsWith("aeterna.chaos.") && System.getProperty("chaos.command") == null) {
             session.rerunBy(
                     name(context),

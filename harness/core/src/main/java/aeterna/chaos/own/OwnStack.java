@@ -283,16 +283,23 @@ public final class OwnStack extends ComponentStack {
         return rolledOut(component);
     }
 
-    /** A random Ready pod of a Deployment or StatefulSet. */
-    public Target podOf(String controller) {
-        named(controller, controllers(), name -> name, "Deployment or StatefulSet");
-        return Selection.anyOf("a pod of " + controller, () -> pods(List.of(controller)));
+    /** Those of the pods that the clients' requests reach now. All of them if none is known to be reached. */
+    @API(status = INTERNAL)
+    public List<PodStatus> withTraffic(List<PodStatus> pods) {
+        return component().connections().withTraffic(pods);
     }
 
-    /** A random Ready pod of the stack. */
+    /** A random Ready pod of a Deployment or StatefulSet, preferably one that has traffic. */
+    public Target podOf(String controller) {
+        named(controller, controllers(), name -> name, "Deployment or StatefulSet");
+        return Selection.anyOf("a pod of " + controller, () -> withTraffic(pods(List.of(controller))));
+    }
+
+    /** A random Ready pod of the stack, preferably one that has traffic. */
     public Target anyPod() {
         return Selection.anyOf(
-                "a pod of " + file.name(), () -> controllers().isEmpty() ? replaceablePods() : pods(controllers()));
+                "a pod of " + file.name(),
+                () -> withTraffic(controllers().isEmpty() ? replaceablePods() : pods(controllers())));
     }
 
     /** The current leader of a group under {@code leaders} in the stack file. */

@@ -15,6 +15,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Zone;
+import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stackfile.LeaderSpec;
@@ -96,16 +97,28 @@ public final class RoleTargets {
             return spec.role() == TargetRole.NODE ? places.node(spec.name()) : places.zone(spec.name());
         }
         return new RoleTarget(spec, random -> {
-            var left = new ArrayList<>(candidates(spec));
+            var pods = pods(spec);
+            var left = new ArrayList<>(candidates(spec, pods));
             if (spec.pick().equals(TargetPick.ALL)) {
                 return left;
             }
+            var preferred = new ArrayList<>(candidates(spec, preferred(spec, pods)));
             var picked = new ArrayList<String>();
             for (int i = count(spec, left.size()); i > 0; i--) {
-                picked.add(left.remove(random.nextInt(left.size())));
+                var from = preferred.isEmpty() ? left : preferred;
+                var one = from.remove(random.nextInt(from.size()));
+                left.remove(one);
+                picked.add(one);
             }
             return picked;
         });
+    }
+
+    /** The fault of a replica without traffic tests nothing. The members of a group all take part in its work. */
+    private List<PodStatus> preferred(TargetSpec spec, List<PodStatus> pods) {
+        var replicas = List.of(TargetRole.WORKLOAD, TargetRole.LABEL, TargetRole.SERVICE)
+                .contains(spec.role());
+        return replicas && stack instanceof OwnStack custom ? custom.withTraffic(pods) : pods;
     }
 
     /**
@@ -143,7 +156,11 @@ public final class RoleTargets {
 
     /** The names of the pods, nodes or zones to pick from, sorted. Node faults never target the control plane. */
     List<String> candidates(TargetSpec spec) {
-        var pods = pods(spec).stream();
+        return candidates(spec, pods(spec));
+    }
+
+    private List<String> candidates(TargetSpec spec, List<PodStatus> among) {
+        var pods = among.stream();
         var names = spec.level() == TargetLevel.POD
                 ? pods.map(PodStatus::id)
                 : pods.map(pod -> testbed().topology().node(pod.node()))

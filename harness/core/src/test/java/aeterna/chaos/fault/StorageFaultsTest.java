@@ -15,6 +15,7 @@ import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Disk;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
@@ -56,8 +57,12 @@ class StorageFaultsTest {
     }
 
     private void mount(String pod, String path, Optional<Disk> disk) {
+        mount(pod, path, disk, Duration.ZERO);
+    }
+
+    private void mount(String pod, String path, Optional<Disk> disk, Duration idle) {
         world.disks.otherMounts.add(
-                new DataMount(world.parts("aeterna", pod).orElseThrow().uid(), path, disk));
+                new DataMount(world.parts("aeterna", pod).orElseThrow().uid(), path, disk, Optional.of(idle)));
     }
 
     private static void assertVoid(Result result, Reason reason, String because) {
@@ -85,6 +90,36 @@ class StorageFaultsTest {
         world.disks.missed.add("node-2");
 
         assertVoid(run(PowerCut.of(targets.zone("zone-a"))), Reason.FAULT_MISSED, "not shut down: data on node-2");
+    }
+
+    @Test
+    void everyPowerOffDropsUnsyncedWrites() {
+        world.disks.keeps.put("node-1", Canary.UNSYNCED);
+
+        assertVoid(run(PowerOffNode.of(pods("app-1"))), Reason.FAULT_MISSED, "unsynced canary survived");
+        assertVoid(run(PowerOffNode.of(targets.zone("zone-a"))), Reason.FAULT_MISSED, "unsynced canary survived");
+    }
+
+    @Test
+    void aPowerOffNeedsNoVolume() {
+        world.disks.withoutVolume.add("node-1");
+
+        assertThat(run(PowerOffNode.of(pods("app-1"))).verdict()).isEqualTo(Verdict.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "0, 1, false", "0, 20, true", "10, 600, true", "60, 600, false"})
+    void aSparedMountHoldsDataIfItIsWrittenInsteadOfAVolume(int idle, int volumeIdle, boolean holdsData) {
+        world.disks.mountsData = false;
+        mount("app-1", "/volume", Optional.of(new Disk("node-1", "data")), Duration.ofSeconds(volumeIdle));
+        mount("app-1", "/spared", Optional.empty(), Duration.ofSeconds(idle));
+        var off = PowerOffNode.of(pods("app-1"));
+
+        for (var fault : List.of(off, off.withRequestsInFlight(), Together.of(FreezePod.of(pods("app-5")), off))) {
+            assertThat(prepare(fault).planned().sparedData())
+                    .map(Injected.SparedData::path)
+                    .isEqualTo(holdsData ? List.of("/spared") : List.of());
+        }
     }
 
     @Test
@@ -116,7 +151,7 @@ class StorageFaultsTest {
         cut.inject(new FakeTime());
 
         assertThat(cut.witness().look().seen()).isEqualTo(Extent.LANDED);
-        assertThat(cut.planned().sparedMounts()).containsExactly("aeterna/app-2:/scratch", "aeterna/app-1:/data");
+        assertThat(cut.planned().sparedMounts()).containsExactly("aeterna/app-1:/data", "aeterna/app-2:/scratch");
         assertThat(cut.witness().look().what()).doesNotContain("app-1", "app-2");
     }
 

@@ -215,9 +215,20 @@ class OldDataTest {
     }
 
     @Test
-    void aRepairIsNotChargedToTheNextExperiment() {
+    void keysThatVanishWhenPodsAreMovedAreLostOnce() {
         sound();
         rig.ledger.disturbed();
+        rig.ledger.userCodeRan();
+        rows.clear();
+
+        assertThat(reason(run(() -> {}))).isEqualTo(Reason.OLD_DATA_LOST);
+        sound();
+    }
+
+    @Test
+    void aScenarioMayDeleteItsDataBetweenExperiments() {
+        sound();
+        rig.ledger.userCodeRan();
         rows.clear();
 
         var next = run(() -> {});

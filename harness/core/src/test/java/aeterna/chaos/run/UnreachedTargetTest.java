@@ -59,6 +59,6 @@ class UnreachedTargetTest extends RunnerRig {
         var result = run(rig.experiment().inject(rig.fault));
 
         assertThat(result.verdict()).isEqualTo(Verdict.HELD);
-        assertThat(ExperimentResult.of(result.history()).message()).contains("[not tested by requests", "edge");
+        assertThat(ExperimentResult.of(result.history()).message()).contains("[tested only indirectly", "edge");
     }
 }

@@ -4,22 +4,17 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.parts.BlastRadiusCheck;
-import aeterna.chaos.fault.parts.NodeFault;
+import aeterna.chaos.fault.parts.PowerLoss;
 import aeterna.chaos.fault.parts.PreparedFault;
-import aeterna.chaos.fault.parts.SilenceWitness;
-import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Target;
-import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
 /**
- * Powers off a node, or every node of a zone. Rollback powers it on. The host keeps its page cache, so unsynced writes survive: this
- * fault does not test durability. {@link PowerCut} does.
+ * Powers off a node, or every node of a zone. Its PersistentVolumes lose every write that was not synced. Rollback
+ * powers it on.
  */
 @API(status = STABLE)
 public final class PowerOffNode extends NodeOutage {
@@ -43,23 +38,11 @@ public final class PowerOffNode extends NodeOutage {
     @Override
     @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
-        var nodes = TargetResolver.nodes(testbed, target, random);
-        var off = NodeFault.aim(
-                this, testbed, nodes, new Undo.PowerOn(nodes), testbed.machines()::powerOff, PowerOffNode::off);
-        return SilenceWitness.around(off, testbed, nodes);
-    }
-
-    /** A node is off if the host kernel lists none of its processes. */
-    static NodeFault.NodesAffected off(Testbed testbed) {
-        var off = testbed.podProcesses().look().entrySet().stream()
-                .filter(node -> node.getValue().all().processes() == 0)
-                .map(Map.Entry::getKey)
-                .toList();
-        return new NodeFault.NodesAffected(off, "nodes without any process: " + BlastRadiusCheck.some(off));
+        return new PowerLoss(testbed, target, target.resolve(random)).prepare(this);
     }
 
     @Override
     public String toString() {
-        return "power off " + target + " (the host's page cache survives)";
+        return "power off " + target;
     }
 }

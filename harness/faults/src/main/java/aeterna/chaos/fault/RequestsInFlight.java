@@ -8,7 +8,6 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.Reachability;
 import aeterna.chaos.fault.parts.Tag;
 import aeterna.chaos.model.Floor;
-import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Undo;
@@ -77,9 +76,7 @@ record RequestsInFlight(PowerOffNode failure) implements HeldFault {
         undo.addAll(List.of(new Undo.Thaw(nodes), new Undo.ClearTraffic(responses), new Undo.ClearTraffic(heartbeats)));
         var waiting = new AtomicLong();
         return new PreparedAct(
-                new Injected(off.planned().hit(), undo),
-                () -> with(off.witness().look(), waiting.get()),
-                time -> {
+                off.planned().undoneBy(undo), () -> with(off.witness().look(), waiting.get()), time -> {
                     testbed.traffic().block(heartbeats, toApiServer(testbed, networks));
                     testbed.traffic().block(responses, toOtherNodes(testbed, nodes, networks));
                     time.pause(HELD_BACK);

@@ -1,10 +1,13 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.attribution.CallGraph;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.KeyOp;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent;
@@ -13,25 +16,20 @@ import aeterna.chaos.model.RunEvent.WorkloadsHit;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Words;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Whether a request could have noticed the fault: whether clients reach its targets, directly or through other workloads. */
 public final class ClientReach {
     private static final int NAMED = 3;
-
-    /** Every pod calls the cluster's DNS server, which does not relate them to each other. */
-    private static final String SYSTEM = "kube-system/";
 
     private ClientReach() {}
 
@@ -57,8 +55,8 @@ public final class ClientReach {
         }
         var planned = injection.get().planned();
         var seen = history.all(ConnectionsSeen.class).toList();
-        var entered = union(seen, ConnectionsSeen::entered);
-        var reached = closure(entered, calls(seen));
+        var graph = new CallGraph(seen);
+        var reached = graph.reached();
         var disturbed = disturbed(history);
         var targets = union(hits, WorkloadsHit::targets);
         // A change names no pods, and can affect requests without replacing any.
@@ -80,7 +78,17 @@ public final class ClientReach {
             planned.hit().nodes().forEach(node -> names.add("a pod on " + node));
         }
         if (names.isEmpty()) {
-            return idleReplicas(history, planned);
+            return change
+                            || Stream.concat(targets.stream(), onNodes.stream().filter(reached::contains))
+                                    .anyMatch(graph::hasPeers)
+                            || hits.stream().anyMatch(WorkloadsHit::entryNode)
+                    ? Optional.empty()
+                    : idleReplicas(
+                            history,
+                            planned,
+                            promises,
+                            findings,
+                            onNodes.stream().filter(reached::contains).collect(Collectors.toSet()));
         }
         var what = Words.first(NAMED, names);
         if (seen.isEmpty() || !seen.get(0).observed()) {
@@ -88,7 +96,8 @@ public final class ClientReach {
                     false,
                     "not verified that any request reaches " + what + ", because connections could not be observed"));
         }
-        var related = closure(reached, relations(seen));
+        // A standby or a worker takes part only in writes.
+        var related = graph.related(writes(history));
         if (nodesReached
                 || !Collections.disjoint(related, targets)
                 || !Collections.disjoint(related, onNodes)
@@ -96,10 +105,9 @@ public final class ClientReach {
                 // A repeated fault names only its first target.
                 || !Collections.disjoint(reached, disturbed)
                 || hits.size() < history.all(StepEvent.StepBegan.class).count()
-                || !promises.stream().allMatch(Promise::needsRequests)
-                || findings.stream().anyMatch(ClientReach::hasOutage)) {
+                || wasNoticed(promises, findings)) {
             return Optional.of(
-                    new UnreachedTargets(false, "not tested by requests: no client was seen to reach " + what));
+                    new UnreachedTargets(false, "tested only indirectly: no client was seen to reach " + what));
         }
         return Optional.of(new UnreachedTargets(
                 true,
@@ -111,23 +119,49 @@ public final class ClientReach {
                         + ", or drop the experiment"));
     }
 
-    /** A caller with one connection uses one replica, so a fault of another one does not test it. */
-    private static Optional<UnreachedTargets> idleReplicas(History history, Injected planned) {
-        var hit = planned.hit().pods();
-        return history.first(Diagnostic.PodsUnused.class)
-                .filter(unused -> !hit.isEmpty()
-                        && unused.pods().containsAll(hit)
-                        && planned.hit().nodes().isEmpty()
-                        && history.first(RunEvent.ActedAgain.class).isEmpty()
-                        && !history.scheduled())
-                .map(any -> new UnreachedTargets(
-                        false,
-                        "the fault hit a replica without traffic: no client or caller was connected to "
-                                + Words.first(
-                                        NAMED,
-                                        hit.stream()
-                                                .map(pod -> pod.substring(pod.indexOf('/') + 1))
-                                                .toList())));
+    /** Whether something other than the requests' usual way shows that the fault mattered. */
+    private static boolean wasNoticed(List<Promise> promises, List<Finding> findings) {
+        return !promises.stream().allMatch(Promise::needsRequests)
+                || findings.stream().anyMatch(ClientReach::hasOutage);
+    }
+
+    /**
+     * A caller with one connection uses one replica, so a fault of another one does not test it. A standby is no such replica, because
+     * the one that serves may wait for it.
+     *
+     * @param onNodes the reached workloads that have a pod on the fault's nodes
+     */
+    private static Optional<UnreachedTargets> idleReplicas(
+            History history, Injected planned, List<Promise> promises, List<Finding> findings, Set<String> onNodes) {
+        var injected = history.injectedAt().orElseThrow();
+        var before = history.all(Entry.PodSeen.class)
+                .filter(pod -> pod.at() <= injected)
+                .collect(Collectors.toMap(Entry.PodSeen::pod, pod -> pod, (earlier, later) -> later));
+        var hit = new TreeSet<>(planned.hit().pods());
+        var unknown = new HashSet<>(onNodes);
+        for (var pod : before.values()) {
+            var workload = PodOwners.workload(pod.pod(), pod.owner());
+            if (pod.ready() && planned.hit().nodes().contains(pod.node()) && onNodes.contains(workload)) {
+                hit.add(pod.pod());
+                unknown.remove(workload);
+            }
+        }
+        var idle = history.first(Diagnostic.PodsUnused.class)
+                .filter(unused -> unused.pods().containsAll(hit));
+        if (idle.isEmpty()
+                || hit.isEmpty()
+                || !unknown.isEmpty()
+                || history.first(RunEvent.ActedAgain.class).isPresent()
+                || history.scheduled()
+                || wasNoticed(promises, findings)) {
+            return Optional.empty();
+        }
+        var names = hit.stream().map(pod -> pod.substring(pod.indexOf('/') + 1)).toList();
+        return Optional.of(new UnreachedTargets(
+                true,
+                "the fault hit a replica without traffic: no client or caller was connected to "
+                        + Words.first(NAMED, names)
+                        + ". Name the workload as the target, so that the fault aims at a replica in use"));
     }
 
     /** The workloads with a pod that was not Ready after the injection, without Jobs. */
@@ -145,39 +179,9 @@ public final class ClientReach {
         return finding.outages().stream().anyMatch(outage -> !outage.measured().isZero());
     }
 
-    private static Map<String, Set<String>> calls(List<ConnectionsSeen> seen) {
-        var calls = new HashMap<String, Set<String>>();
-        seen.forEach(look -> look.calls().forEach((caller, called) -> link(calls, caller, called)));
-        return calls;
-    }
-
-    /** The calls in both directions, and the groups. A queue's worker or a Sentinel serves clients that never connect to it. */
-    private static Map<String, Set<String>> relations(List<ConnectionsSeen> seen) {
-        var relations = new HashMap<String, Set<String>>();
-        calls(seen).forEach((caller, called) -> {
-            link(relations, caller, called);
-            called.forEach(callee -> link(relations, callee, Set.of(caller)));
-        });
-        seen.forEach(look -> look.groups().forEach(group -> group.forEach(member -> link(relations, member, group))));
-        relations.keySet().removeIf(workload -> workload.startsWith(SYSTEM));
-        return relations;
-    }
-
-    private static void link(Map<String, Set<String>> links, String from, Collection<String> to) {
-        links.computeIfAbsent(from, any -> new HashSet<>()).addAll(to);
-    }
-
-    private static Set<String> closure(Set<String> start, Map<String, Set<String>> links) {
-        var found = new HashSet<>(start);
-        var open = new ArrayDeque<>(start);
-        while (!open.isEmpty()) {
-            for (var next : links.getOrDefault(open.remove(), Set.of())) {
-                if (found.add(next)) {
-                    open.add(next);
-                }
-            }
-        }
-        return found;
+    private static boolean writes(History history) {
+        return history.all(Op.class).anyMatch(op -> op.kind() == Op.Kind.WRITE)
+                || history.first(KeyOp.class).isPresent();
     }
 
     private static <T> Set<String> union(List<T> entries, Function<T, Set<String>> part) {

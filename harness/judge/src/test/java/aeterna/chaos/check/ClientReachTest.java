@@ -68,8 +68,8 @@ class ClientReachTest {
         "shop/proxy, reached",
         "shop/db, reached",
         "kube-system/coredns, reached",
-        "shop/worker, noted",
-        "shop/archive, noted",
+        "shop/worker, void",
+        "shop/archive, void",
         "shop/standby, noted",
         "shop/edge, void",
         "shop/admin, void",
@@ -85,12 +85,32 @@ class ClientReachTest {
     @ParameterizedTest
     @CsvSource({
         "shop/db, false, reached",
-        "shop/worker, false, noted",
+        "shop/worker, false, void",
         "shop/edge, false, void",
         "shop/edge, true, reached"
     })
     void aNodeCountsByItsPods(String workload, boolean entryNode, String expected) {
         hitNode(entryNode, workload, "shop/toolbox");
+
+        assertThat(outcome()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop/worker, noted", "shop/archive, noted", "shop/edge, void"})
+    void aWorkerTakesPartInWrites(String target, String expected) {
+        entries.add(new Op("w", Op.Kind.WRITE, Op.Connection.NEW, 1, 1, 2, Op.Outcome.OK, "", "", "", 0));
+        hitPods(target);
+
+        assertThat(outcome()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node-1, void", "node-2, reached"})
+    void aNodeWithOnlyIdleReplicasProvesNothing(String nodeOfUsedPod, String expected) {
+        entries.add(new Diagnostic.PodsUnused(1, List.of("shop/db-1")));
+        entries.add(new Entry.PodSeen(1, "shop/db-0", "a", 0, "StatefulSet/db", nodeOfUsedPod, true, false));
+        entries.add(new Entry.PodSeen(1, "shop/db-1", "b", 0, "StatefulSet/db", "node-2", true, false));
+        hitNode(false, "shop/db", "shop/toolbox");
 
         assertThat(outcome()).isEqualTo(expected);
     }
@@ -182,8 +202,11 @@ class ClientReachTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"shop/db-0, reached", "shop/db-1, noted"})
-    void aReplicaWithoutTrafficIsNoted(String pod, String expected) {
+    @CsvSource({"shop/db-0, false, reached", "shop/db-1, false, void", "shop/db-1, true, reached"})
+    void aReplicaWithoutTrafficProvesNothingUnlessItIsAStandby(String pod, boolean peers, String expected) {
+        if (peers) {
+            entries.add(new ConnectionsSeen(1, true, Set.of(), Map.of("shop/db", Set.of("shop/db")), List.of()));
+        }
         entries.add(new Diagnostic.PodsUnused(1, List.of("shop/db-1", "shop/db-2")));
         entries.add(new WorkloadsHit(2, Set.of("shop/db"), Set.of(), false));
         entries.add(

@@ -60,9 +60,10 @@ public record ExperimentConditions(
 
     /**
      * The revision of the testbed's faults. Increment it when a correction changes what they measure, so that earlier times are not
-     * compared with later ones. Since revision 2, a node without power or network is silent.
+     * compared with later ones. Since revision 2, a node without power or network is silent. Since revision 3,
+     * every power failure drops unsynced writes, and a fault aims at a replica that has traffic.
      */
-    public static final int TESTBED_FAULTS = 2;
+    public static final int TESTBED_FAULTS = 3;
 
     /** For histories of formats 1 and 2, which record no conditions. */
     public static final ExperimentConditions UNKNOWN =

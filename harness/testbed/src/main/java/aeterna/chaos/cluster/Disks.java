@@ -64,8 +64,9 @@ public interface Disks {
      * A writable mount of a pod.
      *
      * @param disk empty for a mount of the node's own disk, such as an emptyDir or a hostPath
+     * @param idle the time since one of its files was last modified; empty if it has none
      */
-    record DataMount(String podUid, String path, Optional<Disk> disk) {}
+    record DataMount(String podUid, String path, Optional<Disk> disk, Optional<Duration> idle) {}
 
     /**
      * The result of a power cut.

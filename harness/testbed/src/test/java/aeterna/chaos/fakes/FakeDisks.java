@@ -29,6 +29,9 @@ public final class FakeDisks implements Disks {
     /** Nodes whose volume a power cut misses. */
     public final Set<String> missed = new HashSet<>();
 
+    /** Whether stateful pods mount /data. */
+    public boolean mountsData = true;
+
     /** Mounts in addition to /data. */
     public final List<DataMount> otherMounts = new ArrayList<>();
 
@@ -53,9 +56,10 @@ public final class FakeDisks implements Disks {
     public DiskLayout layout(Collection<String> nodes) {
         var mounts = new ArrayList<>(otherMounts);
         world.pods().stream()
-                .filter(pod -> nodes.contains(pod.node()) && pod.owner().matches("(StatefulSet|Cluster)/.*"))
+                .filter(pod ->
+                        mountsData && nodes.contains(pod.node()) && pod.owner().matches("(StatefulSet|Cluster)/.*"))
                 .forEach(pod -> mounts.add(new DataMount(
-                        pod.uid(), "/data", on(List.of(pod.node())).stream().findFirst())));
+                        pod.uid(), "/data", on(List.of(pod.node())).stream().findFirst(), Optional.of(Duration.ZERO))));
         return new DiskLayout(on(nodes), mounts);
     }
 

@@ -322,7 +322,8 @@ final class Scene {
                         false,
                         unchecked)));
         all.add(new Entry.Injecting(
-                at(0), new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo, List.of(), latency)));
+                at(0),
+                new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo, List.of(), List.of(), latency)));
         all.add(new Entry.PhaseBegan(at(END), Phase.READ_BACK));
         all.addAll(ops());
         all.addAll(connections());

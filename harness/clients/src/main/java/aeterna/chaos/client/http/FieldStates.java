@@ -27,6 +27,7 @@ final class FieldStates {
     private static final int BURST = 5;
 
     private final RecordField field;
+    private final boolean isState;
     private final IntFunction<Optional<String>> words;
     private final int mature;
     private int goal;
@@ -46,13 +47,21 @@ final class FieldStates {
     private int newest;
 
     /**
+     * @param isState whether the field says how far a record got, as opposed to who handled it or how often
      * @param words the text of a value, if it is known
      * @param goal the value of the mature records before the fault
      * @param mature how many records were old enough to have it then
      * @param initial the values that records began with
      */
-    FieldStates(RecordField field, IntFunction<Optional<String>> words, int goal, int mature, Set<Integer> initial) {
+    FieldStates(
+            RecordField field,
+            boolean isState,
+            IntFunction<Optional<String>> words,
+            int goal,
+            int mature,
+            Set<Integer> initial) {
         this.field = field;
+        this.isState = isState;
         this.words = words;
         this.goal = goal;
         this.mature = mature;
@@ -86,14 +95,14 @@ final class FieldStates {
             Optional.ofNullable(underWay.remove(record)).ifPresent(earlier::addAll);
         } else if (reached.get(record)) {
             later.add(value);
-        } else if (inBaseline || field.isState()) {
+        } else if (inBaseline || isState) {
             underWay.computeIfAbsent(record, any -> new HashSet<>()).add(value);
         }
     }
 
     /** Whether the warm-up ended before its jobs did. */
     private boolean isUnfinished() {
-        return field.isState() && !earlier.isEmpty() && isUnderWay(words.apply(goal));
+        return isState && !earlier.isEmpty() && isUnderWay(words.apply(goal));
     }
 
     /** Whether most of the warm-up's records, or most of the older ones that were read, have gone on to that value. */
@@ -137,7 +146,7 @@ final class FieldStates {
     /** Why a record that wrongly stays at another value than the goal would not be found; empty if it would. */
     Optional<String> ambiguity() {
         return holders.keySet().stream()
-                .filter(value -> field.isState() && !holders.get(value).isEmpty())
+                .filter(value -> isState && !holders.get(value).isEmpty())
                 .filter(value -> value != goal && shortfall(value).isEmpty())
                 .findFirst()
                 .map(value -> "accepts both " + quoted(goal) + " and " + quoted(value) + " as the final '"
@@ -150,7 +159,7 @@ final class FieldStates {
         if (later.contains(value)) {
             return !failure;
         }
-        return records.nextSetBit(0) < mature || (!failure && (!field.isState() || isScattered(records)));
+        return records.nextSetBit(0) < mature || (!failure && (!isState || isScattered(records)));
     }
 
     /** Whether the records are rare enough to be missing before the fault, and keep occurring long after it. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +34,11 @@ final class RecordChanges {
     /** A younger record may come from a replica that lags. */
     private static final long LAG = JudgeSettings.DEFAULT.lag().toNanos();
 
+    /** The name of a pod, a zone or a version has a digit, a dot or a hyphen. */
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\p{L}_ ]+");
+
+    private static final Pattern WORDS = Pattern.compile("[\\p{L}_ -]+");
+
     private final RecordFields fields;
     private final Clock clock;
     private final Map<String, TrackedRecord> records = new HashMap<>();
@@ -44,10 +50,13 @@ final class RecordChanges {
     /** The values at which all records of the baseline settled. */
     private final Map<RecordField, Integer> settled = new HashMap<>();
 
+    /** The added fields that behaved like a state before the fault. */
+    private final Set<RecordField> likeStates = new HashSet<>();
+
     private final Map<RecordField, FieldAgeing> ageing = new HashMap<>();
     /** For the added fields that have a final value. That of a state comes first, because it says most. */
     private final Map<RecordField, FieldStates> states = new TreeMap<>(
-            Comparator.comparing((RecordField field) -> !field.isState()).thenComparing(RecordField::index));
+            Comparator.comparing((RecordField field) -> !isState(field)).thenComparing(RecordField::index));
 
     private boolean judging;
 
@@ -155,6 +164,9 @@ final class RecordChanges {
                                     && one.of(field) == readings.get(0).of(field))) {
                 settled.put(field, readings.get(0).of(field));
             }
+            if (behavesLikeState(field)) {
+                likeStates.add(field);
+            }
             finalValue(field, readings)
                     .ifPresent(goal ->
                             follow(field, goal, mature.get(mature.size() - 1).age()));
@@ -165,12 +177,40 @@ final class RecordChanges {
                 .toList();
     }
 
+    private boolean isState(RecordField field) {
+        return field.isNamedState() || likeStates.contains(field);
+    }
+
+    /** All records settle at one plain word, or they go on from one word to another and never back. */
+    private boolean behavesLikeState(RecordField field) {
+        if (settled.containsKey(field) && isWord(field, settled.get(field), PLAIN_WORD)) {
+            return true;
+        }
+        var latest = new HashMap<Integer, Integer>();
+        var steps = new HashSet<List<Integer>>();
+        for (var reading : baseline) {
+            int now = reading.sums().of(field);
+            var before = latest.put(reading.record(), now);
+            if (before != null && before != now && before != 0) {
+                steps.add(List.of(before, now));
+            }
+        }
+        return !steps.isEmpty()
+                && steps.stream()
+                        .allMatch(step -> step.stream().allMatch(value -> isWord(field, value, WORDS))
+                                && !steps.contains(List.of(step.get(1), step.get(0))));
+    }
+
+    private boolean isWord(RecordField field, int value, Pattern form) {
+        return fields.word(field, value).filter(form.asMatchPredicate()).isPresent();
+    }
+
     /** A state needs only a clear majority, because some jobs may be slow or cancelled. It may also be reached before any reading. */
     private Optional<Integer> finalValue(RecordField field, List<FieldSums> mature) {
         if (field.written() || mature.size() < LEAST_READINGS) {
             return Optional.empty();
         }
-        if (!field.isState()) {
+        if (!isState(field)) {
             return Optional.ofNullable(settled.get(field)).filter(any -> moving.containsKey(field));
         }
         var underWay = mature.stream()
@@ -194,7 +234,12 @@ final class RecordChanges {
         var mature = (int)
                 records.values().stream().filter(own -> age(own) >= matureAge).count();
         var known = new FieldStates(
-                field, sum -> fields.word(field, sum), goal, mature, moving.getOrDefault(field, Set.of()));
+                field,
+                isState(field),
+                sum -> fields.word(field, sum),
+                goal,
+                mature,
+                moving.getOrDefault(field, Set.of()));
         baseline.forEach(reading -> known.read(reading.record(), reading.sums().of(field), true));
         states.put(field, known);
     }
@@ -262,7 +307,7 @@ final class RecordChanges {
     /** A job also fills in its result and its times, which the warm-up may have been too short to see. Its state is judged apart. */
     private boolean movedOn(FieldSums first, FieldSums now) {
         return fields.all().stream()
-                .anyMatch(field -> field.isState() && !field.written() && first.of(field) != now.of(field));
+                .anyMatch(field -> isState(field) && !field.written() && first.of(field) != now.of(field));
     }
 
     /** Whether the first reading came from a replica that lagged, as it rarely does. */

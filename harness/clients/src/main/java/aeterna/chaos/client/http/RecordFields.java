@@ -51,8 +51,8 @@ final class RecordFields {
 
     /** @param written whether the write sends a field of that name */
     record RecordField(int index, String path, boolean written) {
-        /** Whether its name says that it has the record's state. */
-        boolean isState() {
+        /** Whether its name says that it has the record's state. Nothing else tells a numeric code from a counter. */
+        boolean isNamedState() {
             return STATE.matcher(path).matches();
         }
     }

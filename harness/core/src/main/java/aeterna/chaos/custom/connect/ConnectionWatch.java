@@ -1,6 +1,8 @@
 package aeterna.chaos.custom.connect;
 
+import aeterna.chaos.attribution.CallGraph;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.TrackedConnection;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Diagnostic;
@@ -10,7 +12,6 @@ import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.stackfile.StackFile;
-import aeterna.chaos.stackfile.UserWork;
 import aeterna.chaos.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -69,21 +70,49 @@ public record ConnectionWatch(
         return testbed.disposable() ? testbed.topology().controlPlane().name() : "";
     }
 
+    /** Those of the pods that the clients' requests reach now. All of them if none is known to be reached. */
+    public List<PodStatus> withTraffic(List<PodStatus> candidates) {
+        var tracked = candidates.size() > 1 ? testbed.connections() : List.<TrackedConnection>of();
+        if (tracked.isEmpty()) {
+            return candidates;
+        }
+        var pods = testbed.cluster().pods();
+        var connections = new WorkloadConnections(testbed.cluster(), pods, entryNode());
+        var reached =
+                new CallGraph(List.of(connections.seen(clock.nanos(), tracked, entered(pods), direct()))).reached();
+        var addresses = connections.inUse(tracked, reached);
+        var used = candidates.stream()
+                .filter(pod -> reached.contains(pod.workload()) && addresses.contains(pod.address()))
+                .toList();
+        return used.isEmpty() ? candidates : used;
+    }
+
     private List<Entry> look(List<PodStatus> pods) {
-        var entered = file.clients().stream()
+        var tracked = testbed.connections();
+        if (tracked.isEmpty()) {
+            return List.of(new RunEvent.ConnectionsSeen(clock.nanos(), false, entered(pods), Map.of(), List.of()));
+        }
+        var connections = new WorkloadConnections(testbed.cluster(), pods, entryNode());
+        var seen = connections.seen(clock.nanos(), tracked, entered(pods), direct());
+        return List.of(
+                seen,
+                new Diagnostic.PodsUnused(
+                        clock.nanos(), connections.unused(tracked, new CallGraph(List.of(seen)).reached())));
+    }
+
+    private Set<String> entered(List<PodStatus> pods) {
+        return file.clients().stream()
                 .flatMap(client ->
                         WorkloadConnections.behind(objects.service(client), client.namespace(objects.namespace()), pods)
                                 .stream())
                 .collect(Collectors.toSet());
-        var tracked = testbed.connections();
-        if (tracked.isEmpty()) {
-            return List.of(new RunEvent.ConnectionsSeen(clock.nanos(), false, entered, Map.of(), List.of()));
-        }
-        var direct = clients.connectsToPods() || !file.userWork().equals(UserWork.NONE);
-        var connections = new WorkloadConnections(testbed.cluster(), pods, entryNode());
-        return List.of(
-                connections.seen(clock.nanos(), tracked, entered, direct),
-                new Diagnostic.PodsUnused(clock.nanos(), connections.unused(tracked)));
+    }
+
+    /** Whether requests that a promise judges come from the entry node. Those of a background load are not measured. */
+    private boolean direct() {
+        return clients.connectsToPods()
+                || !file.userWork().clients().isEmpty()
+                || !file.userWork().checks().isEmpty();
     }
 
     private static Set<String> workloads(List<PodStatus> pods, Predicate<PodStatus> which) {

@@ -72,7 +72,8 @@ final class WorkloadConnections {
             if (direct && openedOnEntryNode(connection)) {
                 entered.addAll(to);
             }
-            if (!to.isEmpty()) {
+            // A pod that connects to itself is not one of a group of peers.
+            if (!to.isEmpty() && !connection.from().equals(connection.to())) {
                 from.forEach(caller ->
                         calls.computeIfAbsent(caller, any -> new HashSet<>()).addAll(to));
             }
@@ -87,13 +88,24 @@ final class WorkloadConnections {
         return new RunEvent.ConnectionsSeen(at, entered.stream().anyMatch(called::contains), entered, calls, groups);
     }
 
-    /** The Ready pods without a connection from a client or another workload, of the workloads that have one. */
-    List<String> unused(List<TrackedConnection> tracked) {
-        var used = tracked.stream()
-                .filter(connection ->
-                        openedOnEntryNode(connection) || !at(connection.to()).containsAll(at(connection.from())))
+    /**
+     * The addresses with a connection from a client, or from another workload that the clients reach. Scrapes and probes do not count.
+     *
+     * @param reached the workloads that the clients reach
+     */
+    Set<String> inUse(List<TrackedConnection> tracked, Set<String> reached) {
+        return tracked.stream()
+                .filter(connection -> openedOnEntryNode(connection)
+                        || at(connection.from()).stream()
+                                .anyMatch(caller -> reached.contains(caller)
+                                        && !at(connection.to()).contains(caller)))
                 .map(TrackedConnection::to)
                 .collect(Collectors.toSet());
+    }
+
+    /** The Ready pods that are not {@linkplain #inUse in use}, of the workloads that have a pod that is. */
+    List<String> unused(List<TrackedConnection> tracked, Set<String> reached) {
+        var used = inUse(tracked, reached);
         var workloads = used.stream().flatMap(address -> at(address).stream()).collect(Collectors.toSet());
         return pods.stream()
                 .filter(pod -> pod.ready() && workloads.contains(pod.workload()) && !used.contains(pod.address()))

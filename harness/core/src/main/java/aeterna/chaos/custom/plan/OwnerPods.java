@@ -68,7 +68,7 @@ final class OwnerPods {
                             .filter(parts -> !parts.claims().isEmpty())
                             .isPresent())
                     .toList();
-            return withData.isEmpty() ? ready : withData;
+            return stack.withTraffic(withData.isEmpty() ? ready : withData);
         });
     }
 

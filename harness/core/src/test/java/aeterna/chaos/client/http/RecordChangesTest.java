@@ -125,11 +125,34 @@ class RecordChangesTest {
     void aLaterJobMayHaveAnotherWorkerAndMoreAttempts() {
         IntStream.range(0, 5).forEach(number -> write("key" + number, "'worker': null, 'attempts': 0"));
         time.pass(ofSeconds(5));
-        IntStream.range(0, 5).forEach(number -> read("key" + number, "'worker': 'east', 'attempts': 1"));
+        IntStream.range(0, 5).forEach(number -> read("key" + number, "'worker': 'jobs-0', 'attempts': 1"));
         changes.endBaseline();
 
         assertThat(write("later", "'worker': null, 'attempts': 0")).isPresent();
-        assertThat(read("later", "'worker': 'west', 'attempts': 2")).isEmpty();
+        assertThat(read("later", "'worker': 'jobs-1', 'attempts': 2")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stage, \"queued\", \"done\", \"rejected\", true",
+        "step, \"in-progress\", \"signed-off\", \"put-aside\", true",
+        "outcome, \"accepted\", \"accepted\", \"declined\", true",
+        "result, null, \"ok\", \"skipped\", true",
+        "paid, true, true, false, true",
+        "status, 2, 2, 4, true",
+        "zone, \"zone-a\", \"zone-a\", \"zone-b\", false",
+        "worker, \"none\", \"jobs-0\", \"jobs-1\", false",
+        "attempts, 0, 1, 2, false"
+    })
+    void aStateIsKnownByItsValues(String name, String first, String usual, String other, boolean state) {
+        var field = "'" + name + "': ";
+        IntStream.range(0, 5).forEach(number -> write("key" + number, field + first));
+        time.pass(ofSeconds(5));
+        IntStream.range(0, 5).forEach(number -> read("key" + number, field + usual));
+        changes.endBaseline();
+
+        IntStream.range(5, 50).forEach(number -> write("key" + number, field + other));
+        assertThat(read("key49", field + other).isPresent()).isEqualTo(state);
     }
 
     @Test

@@ -2,6 +2,7 @@ package aeterna.chaos.custom.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.attribution.CallGraph;
 import aeterna.chaos.cluster.TrackedConnection;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -110,7 +111,22 @@ class WorkloadConnectionsTest {
         tracked.add(new TrackedConnection("node-1", WEB, DB, 5432));
         tracked.add(new TrackedConnection("node-1", DB, "10.42.1.9", 5432));
         tracked.add(new TrackedConnection("node-1", WORKER, "10.42.1.9", 5432));
-        assertThat(new WorkloadConnections(cluster, cluster.pods(), "node-0").unused(tracked))
-                .containsExactly("shop/db-1");
+        assertThat(unused()).containsExactly("shop/db-1");
+        assertThat(new CallGraph(List.of(seen(false))).hasPeers("shop/db")).isTrue();
+    }
+
+    @Test
+    void aCallerThatNoClientReachesIsNoUseOfAReplica() {
+        pod("shop", "db-1", "StatefulSet/db", "10.42.1.9", "db");
+        tracked.add(new TrackedConnection("node-1", WEB, DB, 5432));
+        tracked.add(new TrackedConnection("node-1", TOOL, "10.42.1.9", 9187));
+        assertThat(unused()).containsExactly("shop/db-1");
+        tracked.add(new TrackedConnection("node-1", DB, DB, 5432));
+        assertThat(new CallGraph(List.of(seen(false))).hasPeers("shop/db")).isFalse();
+    }
+
+    private List<String> unused() {
+        return new WorkloadConnections(cluster, cluster.pods(), "node-0")
+                .unused(tracked, Set.of("shop/web", "shop/db"));
     }
 }

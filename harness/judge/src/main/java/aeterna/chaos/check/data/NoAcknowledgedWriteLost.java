@@ -78,7 +78,7 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                 : Optional.empty();
     }
 
-    /** A VOID finding if a loss would not show: in the ledger, at a queue's consumer, after expiry, or on a replica. */
+    /** A VOID finding if a loss would not show: in the ledger, at a queue's consumer, after expiry, on a replica, or on spared storage. */
     public static Optional<Finding> lossUntested(
             Promise promise, Ledger ledger, History history, Predicate<String> clients) {
         return unproven(promise, ledger, history)
@@ -86,7 +86,8 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                         .flatMap(consumer -> consumer.unproven(promise).stream())
                         .findFirst())
                 .or(() -> Expiry.unproven(promise, history, clients))
-                .or(() -> ReplicaGap.unread(promise, history, clients));
+                .or(() -> ReplicaGap.unread(promise, history, clients))
+                .or(() -> SparedStorage.unproven(promise, history));
     }
 
     /** The first keys, and the clients that wrote them: a key does not name its client. */

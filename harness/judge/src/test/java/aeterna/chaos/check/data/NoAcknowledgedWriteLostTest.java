@@ -5,13 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op.Outcome;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NoAcknowledgedWriteLostTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -35,6 +44,27 @@ class NoAcknowledgedWriteLostTest {
         assertThat(ledger.duplicated()).isEmpty();
         assertThat(ledger.stale()).isEmpty();
         assertThat(ledger.resurrected()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop/db, false, VOID",
+        "shop/files, true, VOID",
+        "shop/web, false, VOID",
+        "shop/web, true, HELD",
+        "shop/metrics, false, HELD"
+    })
+    void dataOnSparedStorageIsNotProvenDurable(String workload, boolean interchangeable, Verdict expected) {
+        var calls = Map.of("shop/web", Set.of("shop/db", "shop/files"), "shop/files", Set.of("kube-system/coredns"));
+        var spared = List.of(new Injected.SparedData(workload, interchangeable, "/data"));
+        histories
+                .add(new RunEvent.ConnectionsSeen(0, true, Set.of("shop/web"), calls, List.of()))
+                .add(new Entry.Injecting(
+                        0, new Injected(BlastRadius.none(), List.of(), List.of(), spared, Optional.empty())))
+                .ok(0, 1)
+                .readBack("primary", true, Map.of("w-0", 1));
+
+        assertThat(judge().verdict()).isEqualTo(expected);
     }
 
     @Test

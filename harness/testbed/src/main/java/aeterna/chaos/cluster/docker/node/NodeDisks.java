@@ -47,8 +47,11 @@ public final class NodeDisks implements Disks {
                 var disk = Optional.of(mount.get("volume").asString())
                         .filter(name -> !name.isEmpty())
                         .map(name -> new Disk(node, name));
+                var idle = Optional.of(
+                                Duration.ofMillis(mount.get("idle_millis").asLong()))
+                        .filter(time -> !time.isNegative());
                 mounts.add(new DataMount(
-                        mount.get("pod").asString(), mount.get("path").asString(), disk));
+                        mount.get("pod").asString(), mount.get("path").asString(), disk, idle));
             }
         }
         return new DiskLayout(disks, mounts);
