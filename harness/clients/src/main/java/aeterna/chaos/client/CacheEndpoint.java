@@ -23,6 +23,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Pipeline;
@@ -174,10 +175,15 @@ public class CacheEndpoint implements CustomEndpoint {
 
     /** The output of {@code INFO replication}. */
     public String replication() throws IOException {
+        return info("replication");
+    }
+
+    /** One section of {@code INFO}. An error reply is the cause of the exception. */
+    protected String info(String section) throws IOException {
         try (var cache = connect(timeout)) {
             var pipeline = new Pipeline(cache);
             var said = pipeline.appendCommand(new CommandObject<>(
-                    new CommandArguments(Protocol.Command.INFO).add("replication"), BuilderFactory.STRING));
+                    new CommandArguments(Protocol.Command.INFO).add(section), BuilderFactory.STRING));
             pipeline.sync();
             return said.get();
         } catch (JedisException failed) {
@@ -277,7 +283,9 @@ public class CacheEndpoint implements CustomEndpoint {
                 .password(known.password()));
         var config = settings.build();
         try {
-            return tls.isPresent() ? new Connection(() -> tlsSocket(config), config) : new Connection(server(), config);
+            return new BoundedRedisConnection(
+                    tls.isPresent() ? () -> tlsSocket(config) : new DefaultJedisSocketFactory(server(), config),
+                    config);
         } catch (JedisDataException refused) {
             // A server that does not know AUTH quotes its arguments.
             var passwords = login.stream().map(Credentials::password).toList();

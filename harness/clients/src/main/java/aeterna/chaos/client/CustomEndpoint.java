@@ -68,6 +68,11 @@ public interface CustomEndpoint extends Endpoint {
         return Optional.empty();
     }
 
+    /** How this client's writes could make the server evict the application's data. It writes no test data. */
+    default Optional<String> evictionRisk() throws Exception {
+        return Optional.empty();
+    }
+
     /** Deletes the clients' earlier writes, if they have their own table or key prefix. */
     default void deleteAll() throws Exception {}
 

@@ -249,6 +249,8 @@ public class SqlEndpoint implements CustomEndpoint {
             settings.setProperty("sslfactory", TlsSockets.class.getName());
             settings.setProperty("sslfactoryarg", json);
         });
+        // The read-back of a long run is one result, so the limit grows with the heap.
+        settings.setProperty("maxResultBuffer", "15percent");
         settings.setProperty("gssEncMode", "disable");
         settings.setProperty("targetServerType", "any");
         var connection = new Driver().connect(url, settings);

@@ -20,13 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Handles a probe's requests. The harness repeats a request whose response was lost. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
     /** Changes with the plan and the requests: an older image would ignore what it does not know, such as an expected answer. */
-    static final String VERSION = "12";
+    static final String VERSION = "13";
 
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;
@@ -79,7 +80,8 @@ final class ProbeWorker implements AutoCloseable {
             case "read-back" -> answer(run(arguments.get(0)).readBack(Long.parseLong(arguments.get(1))));
             case "end" -> answer(end(Long.parseLong(arguments.get(0))));
             case "ping" -> answer(ping(arguments.get(0)));
-            case "risk" -> answer(replicationRisk(endpoint(arguments.get(0))));
+            case "risk" -> answer(risk(endpoint(arguments.get(0))::replicationRisk));
+            case "eviction" -> answer(risk(endpoint(arguments.get(0))::evictionRisk));
             case "prove" -> answer(endpoint(arguments.get(0)).prove(arguments.get(1), arguments.get(2)));
             case "confirm" -> answer(endpoint(arguments.get(0)).confirm(arguments.get(1), arguments.get(2)));
             case "keeps" ->
@@ -107,9 +109,9 @@ final class ProbeWorker implements AutoCloseable {
     }
 
     /** FAIL for a risk, and UNKNOWN if the server could not be checked. */
-    private static Reply replicationRisk(CustomEndpoint endpoint) {
+    private static Reply risk(Callable<Optional<String>> check) {
         try {
-            return endpoint.replicationRisk().map(Reply::fail).orElse(Reply.ok("", 0));
+            return check.call().map(Reply::fail).orElse(Reply.ok("", 0));
         } catch (Exception unchecked) {
             return Reply.unknown(Words.of(unchecked));
         }

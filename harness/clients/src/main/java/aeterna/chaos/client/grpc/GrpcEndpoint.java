@@ -6,11 +6,13 @@ import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.ReadOnlyEndpoint;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.ResponseMemory;
 import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,8 +85,8 @@ final class GrpcEndpoint extends ReadOnlyEndpoint {
                 .readByteString();
     }
 
-    private static Reply health(Response response) throws IOException {
-        var body = response.body().bytes();
+    private static Reply health(Response response, Duration within) throws IOException {
+        var body = ResponseMemory.read(response, within, Buffer::readByteArray);
         if (response.code() != 200 || !response.header("content-type", "").startsWith(GRPC.toString())) {
             return Reply.fail(
                     "not a gRPC response: " + HttpOnce.said(response.code(), new String(body, StandardCharsets.UTF_8)));
@@ -118,7 +120,8 @@ final class GrpcEndpoint extends ReadOnlyEndpoint {
         var http = new HttpOnce(connection, transport);
         return session(
                 "grpc",
-                within -> http.exchange(check, within, GrpcEndpoint::health).ofRead(),
+                within -> http.exchange(check, within, response -> health(response, within))
+                        .ofRead(),
                 http::close,
                 Optional.of(http.localPorts()));
     }

@@ -4,6 +4,7 @@ import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.LocalPorts;
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.ResponseMemory;
 import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Words;
@@ -112,7 +113,9 @@ public final class HttpOnce implements AutoCloseable {
     /** Without a complete response, the result is UNKNOWN, or FAIL when it was never sent. */
     public Reply send(Request bare, Duration within, Meaning meaning) {
         return exchange(
-                bare, within, response -> meaning.of(response, response.body().string()));
+                bare,
+                within,
+                response -> ResponseMemory.readText(response, within, body -> meaning.of(response, body)));
     }
 
     /** Like {@link #send}, for a body that is not text. */
@@ -124,6 +127,8 @@ public final class HttpOnce implements AutoCloseable {
                 departure.status = response.code();
                 return reader.read(response);
             }));
+        } catch (ResponseMemory.TooLarge tooLarge) {
+            return Reply.unknown("HTTP " + departure.status + ": " + tooLarge.getMessage());
         } catch (IOException broken) {
             var error = redaction.of((departure.status == 0
                             ? broken.getClass().getSimpleName()
@@ -135,8 +140,15 @@ public final class HttpOnce implements AutoCloseable {
 
     private <T> T call(OkHttpClient client, Request request, ResponseReader<T> reader) throws IOException {
         Http2Connections.HttpExchange<T> exchange = chosen -> {
-            try (var response = chosen.newCall(request).execute()) {
-                return reader.read(response);
+            var call = chosen.newCall(request);
+            try (var response = call.execute()) {
+                try {
+                    return reader.read(response);
+                } catch (IOException unread) {
+                    // Otherwise, closing the response reads on, to keep the connection.
+                    call.cancel();
+                    throw unread;
+                }
             }
         };
         return http2.isPresent() ? http2.get().run(client, exchange) : exchange.with(client);
@@ -145,7 +157,7 @@ public final class HttpOnce implements AutoCloseable {
     /** Returns the response body, and throws unless the status is 200. */
     public String fetch(Request request, Duration within) throws IOException {
         return call(within(within, Timeouts.CONNECT), request, response -> {
-            var text = response.body().string();
+            var text = ResponseMemory.readText(response, within, body -> body);
             if (response.code() != 200) {
                 var answer = redaction.of(said(response.code(), text));
                 throw new IOException(request.method() + " " + request.url() + " answered " + answer);

@@ -1,14 +1,13 @@
 package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.LocalPorts;
+import aeterna.chaos.client.UnconnectedSockets;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
-import javax.net.SocketFactory;
 
-/** Creates the sockets for OkHttp, which connects them itself. */
-final class HttpSockets extends SocketFactory {
+/** Creates the sockets of an HTTP client, and notes their ports. */
+final class HttpSockets extends UnconnectedSockets {
     private final LocalPorts ports;
     private final boolean withChannels;
 
@@ -20,25 +19,5 @@ final class HttpSockets extends SocketFactory {
     @Override
     public Socket createSocket() throws IOException {
         return ports.opening(withChannels ? SocketChannel.open().socket() : new Socket());
-    }
-
-    @Override
-    public Socket createSocket(String host, int port) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Socket createSocket(String host, int port, InetAddress local, int localPort) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort) {
-        throw new UnsupportedOperationException();
     }
 }

@@ -1,6 +1,7 @@
 package aeterna.chaos.client.prometheus;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.process.ProxyVariables;
 import java.io.IOException;
 import java.net.Proxy;
@@ -9,7 +10,6 @@ import java.util.Map;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 import okhttp3.Request;
-import org.apache.commons.lang3.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,6 +20,8 @@ public final class MonitoringApi {
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
     /** How many characters of an unexpected response an error quotes. */
+    private static final int LARGEST_RESPONSE = 32 << 20;
+
     private static final int SHOWN = 300;
 
     private final String who;
@@ -67,9 +69,12 @@ public final class MonitoringApi {
         parameters.forEach(url::addQueryParameter);
         try (var response =
                 http.newCall(new Request.Builder().url(url.build()).build()).execute()) {
+            if (response.body().source().request(LARGEST_RESPONSE + 1L)) {
+                throw silent("the response is larger than " + (LARGEST_RESPONSE >> 20) + " MiB", null);
+            }
             var text = response.body().string();
             if (response.code() != 200) {
-                throw silent("answered " + response.code() + " " + StringUtils.abbreviate(text.strip(), SHOWN), null);
+                throw silent("answered " + response.code() + " " + Words.shortened(text.strip(), SHOWN), null);
             }
             return JsonMapper.shared().readTree(text);
         } catch (JacksonException otherText) {

@@ -121,6 +121,11 @@ public final class ExtensionEndpoint implements ForwardingEndpoint, CustomEndpoi
     }
 
     @Override
+    public Optional<String> evictionRisk() throws IOException {
+        return delegate instanceof CustomEndpoint custom ? redacted(custom::evictionRisk) : Optional.empty();
+    }
+
+    @Override
     public Optional<String> replicationRisk() throws IOException {
         return delegate instanceof CustomEndpoint custom ? redacted(custom::replicationRisk) : Optional.empty();
     }

@@ -8,8 +8,11 @@ import aeterna.chaos.client.EndpointSpec.Credentials;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
+import java.io.StringReader;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.math.NumberUtils;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -24,6 +27,9 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Redis in a custom stack. Its user needs only GET, SET, SCAN and UNLINK on keys that start with {@code chaos:}. */
 public class RedisEndpoint extends CacheEndpoint {
     private static final Pattern ADDRESS = Pattern.compile("\\bladdr=\\[?([^\\s\\]]+?)]?:\\d+");
+
+    /** About 250,000 keys, which is more than the longest experiment writes at the default rate. */
+    private static final long LEAST_FREE_BYTES = 32 << 20;
 
     private final int replicas;
     private final boolean reconnectsOnError;
@@ -64,6 +70,32 @@ public class RedisEndpoint extends CacheEndpoint {
         } catch (JedisException failed) {
             return Optional.of(Reply.unknown("WAIT: " + said(failed)));
         }
+    }
+
+    /** A full server evicts keys for each write, or refuses the application's writes, depending on its policy. */
+    @Override
+    public Optional<String> evictionRisk() throws IOException {
+        var memory = new Properties();
+        try {
+            memory.load(new StringReader(info("memory")));
+        } catch (IOException failed) {
+            if (failed.getCause() instanceof JedisDataException refused
+                    && said(refused).matches("(?is)-?(NOPERM|ERR unknown|ERR unsupported).*")) {
+                return Optional.of("its free memory is unknown, because the server refuses INFO memory");
+            }
+            throw failed;
+        }
+        var limit = NumberUtils.toLong(memory.getProperty("maxmemory"), -1);
+        var used = NumberUtils.toLong(memory.getProperty("used_memory"), -1);
+        if (limit < 0 || used < 0) {
+            return Optional.of("its free memory is unknown, because INFO memory lacks maxmemory or used_memory");
+        }
+        // The application writes meanwhile, too.
+        var needed = Math.max(LEAST_FREE_BYTES, limit / 10);
+        return limit == 0 || limit - used >= needed
+                ? Optional.empty()
+                : Optional.of("the server uses " + (used >> 20) + " of its " + (limit >> 20)
+                        + " MiB (maxmemory), and the test needs " + (needed >> 20) + " MiB of free memory");
     }
 
     /** An application may have keys that start with {@code chaos:} too. */

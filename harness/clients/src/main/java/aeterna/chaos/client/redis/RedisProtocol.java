@@ -38,6 +38,12 @@ public record RedisProtocol() implements ClientProtocol {
 
     private static final Pattern MASTER = Pattern.compile(
             "sentinel (?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs) \"?(\\w[\\w.-]*+)\"? ");
+    public static final Key<Boolean> RISK_EVICTION = Key.optional(
+                    "riskEviction",
+                    ValueType.flag(),
+                    "`true` consents to writes in an existing cluster whose Redis is nearly full, or does not show its free memory.")
+            .withDefault("false");
+
     private static final Pattern CLUSTERED = Pattern.compile("cluster-enabled\\W{1,3}yes");
     private static final Pattern REQUIREPASS = Pattern.compile("(?:^\\s*|--)requirepass\\s+[\"']?([^\\s\"']+)");
 
@@ -70,7 +76,8 @@ public record RedisProtocol() implements ClientProtocol {
                 ClientKeys.SENTINEL_USERNAME,
                 ClientKeys.SENTINEL_PASSWORD_KEY,
                 CLUSTER,
-                WAIT);
+                WAIT,
+                RISK_EVICTION);
     }
 
     @Override

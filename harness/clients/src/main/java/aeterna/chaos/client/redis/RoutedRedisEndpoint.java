@@ -123,6 +123,17 @@ public final class RoutedRedisEndpoint implements CustomEndpoint {
         }
     }
 
+    @Override
+    public Optional<String> evictionRisk() throws IOException {
+        for (var address : settled().primaries()) {
+            var risk = discovery.primary(address).evictionRisk();
+            if (risk.isPresent()) {
+                return Optional.of("at " + address + ", " + risk.get());
+            }
+        }
+        return Optional.empty();
+    }
+
     private SlotOwners settled() throws IOException {
         try {
             var owners = router.refresh();

@@ -1,7 +1,9 @@
 package aeterna.chaos.client.stream;
 
+import aeterna.chaos.client.ResponseMemory;
 import aeterna.chaos.client.http.HttpOnce;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import okhttp3.Call;
 import okhttp3.Callback;
@@ -14,16 +16,17 @@ import okio.ByteString;
 
 /** The events of a {@code text/event-stream} response. A message is the lines of one event, with their field names. */
 final class ServerEventStream extends MessageStream implements Callback {
-    private static final int LONGEST_EVENT = 1 << 20;
     private static final ByteString BYTE_ORDER_MARK = ByteString.decodeHex("efbbbf");
     private static final Pattern DATA = Pattern.compile("^data(:|$)", Pattern.MULTILINE);
 
     private final Call call;
     private final boolean comments;
+    private final ResponseMemory memory;
 
     /** @param comments whether a comment line counts as a message */
-    ServerEventStream(OkHttpClient http, Request request, boolean comments) {
+    ServerEventStream(OkHttpClient http, Request request, Duration deadline, boolean comments) {
         super(false);
+        memory = new ResponseMemory(ResponseMemory.LIMIT, deadline);
         this.comments = comments;
         call = http.newCall(
                 request.header("Accept") != null
@@ -52,7 +55,8 @@ final class ServerEventStream extends MessageStream implements Callback {
 
     @Override
     public void onResponse(Call from, Response response) {
-        try (response) {
+        try (response;
+                memory) {
             var type = response.header("Content-Type", "");
             if (response.code() != 200) {
                 lost(HttpOnce.said(response.code(), ""));
@@ -80,13 +84,14 @@ final class ServerEventStream extends MessageStream implements Callback {
             var next = body.readByte();
             if (next == '\r' || (next == '\n' && !afterReturn)) {
                 accept(line.readUtf8(), event);
+                if (event.isEmpty()) {
+                    memory.close();
+                }
             } else if (next != '\n') {
                 line.writeByte(next);
             }
             afterReturn = next == '\r';
-            if (line.size() + event.length() > LONGEST_EVENT) {
-                throw new IOException("an event is longer than 1 MiB");
-            }
+            memory.add(1);
         }
     }
 
@@ -96,6 +101,7 @@ final class ServerEventStream extends MessageStream implements Callback {
                 message(event.toString());
             }
             event.setLength(0);
+            event.trimToSize();
         } else if (!line.startsWith(":")) {
             event.append(line).append('\n');
         } else if (comments) {

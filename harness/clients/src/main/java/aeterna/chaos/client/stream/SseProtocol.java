@@ -46,6 +46,6 @@ public record SseProtocol() implements StreamProtocol {
         return new StreamEndpoint(
                 client,
                 client.find(EXPECT).orElse(""),
-                (http, request) -> new ServerEventStream(http, request, comments));
+                (http, request) -> new ServerEventStream(http, request, client.deadline(), comments));
     }
 }

@@ -71,6 +71,6 @@ public record WebSocketProtocol() implements StreamProtocol {
         return new StreamEndpoint(
                 client,
                 client.find(EXPECT).orElse(""),
-                (http, request) -> new WebSocketStream(http, request, subscribe, send));
+                (http, request) -> new WebSocketStream(http, request, client.deadline(), subscribe, send));
     }
 }

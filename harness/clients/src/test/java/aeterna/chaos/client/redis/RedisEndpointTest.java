@@ -90,4 +90,21 @@ class RedisEndpointTest {
         assertThatThrownBy(() -> as("", "").storedKeys("w-")).hasMessageContaining("READONLY");
         assertThat(as("", "").ping().error()).startsWith("READONLY");
     }
+
+    @ParameterizedTest
+    @CsvSource({"0, 900, false", "1024, 100, false", "1024, 1000, true", "64, 40, true"})
+    void aServerWithLittleFreeMemoryIsARisk(long limit, long used, boolean risky) throws IOException {
+        redis.scripted.put(
+                "INFO memory", "# Memory\r\nused_memory:" + (used << 20) + "\r\nmaxmemory:" + (limit << 20) + "\r\n");
+
+        assertThat(as("", "").evictionRisk().isPresent()).isEqualTo(risky);
+        assertThat(redis.heard).noneMatch(command -> command.startsWith("SET"));
+    }
+
+    @Test
+    void aServerThatHidesItsMemoryIsARisk() throws IOException {
+        assertThat(as("", "").evictionRisk()).isPresent();
+        redis.forbidden = Set.of("INFO");
+        assertThat(as("", "").evictionRisk()).isPresent();
+    }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.driver.amqp;
 
 import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.client.ResponseMemory;
 import aeterna.chaos.client.TlsSockets;
 import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.client.http.HttpTransport;
@@ -84,6 +85,7 @@ final class AmqpBroker {
                     .getSaslMechanism(offered));
         }
         factory.setVirtualHost(vhost);
+        factory.setMaxInboundMessageBodySize(ResponseMemory.SMALL_LIMIT);
         factory.setAutomaticRecoveryEnabled(false);
         factory.setRequestedHeartbeat(HEARTBEAT_SECONDS);
         factory.setHandshakeTimeout(HANDSHAKE_MILLIS);
