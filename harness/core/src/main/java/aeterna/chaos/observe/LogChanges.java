@@ -31,8 +31,6 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
     /** How much of the time before the experiment shows what is normal. */
     private static final Duration BASELINE = Duration.ofMinutes(2);
 
-    /** The frames of a stack trace are as frequent as its message, and tell less. */
-    private static final Pattern FRAME = Pattern.compile("\\s+(at |\\.\\.\\. |File \"|/)");
 
     /** The lines of one pod. */
     public record PodLog(PodStatus pod, List<TimedLine> lines) {}
@@ -105,28 +103,27 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
     private List<Diagnostic.LogLine> unusual(
             List<TimedLine> lines, Set<String> usual, ToLongFunction<TimedLine> moment) {
         var byShape = new LinkedHashMap<String, Diagnostic.LogLine>();
-        for (var line : lines) {
+        for (var line : StackTraces.without(lines, TimedLine::text)) {
             var shape = shape(line);
-            if (!shape.isEmpty()
-                    && !usual.contains(shape)
-                    && !FRAME.matcher(line.text()).lookingAt()) {
+            if (!shape.isEmpty() && !usual.contains(shape)) {
                 var at = moment.applyAsLong(line);
                 byShape.merge(
                         shape,
-                        new Diagnostic.LogLine(at, at, 1, line.text()),
+                        new Diagnostic.LogLine(at, at, 1, StructuredLogLine.readable(line.text())),
                         (first, next) -> new Diagnostic.LogLine(first.first(), at, first.count() + 1, first.text()));
             }
         }
-        return byShape.values().stream()
-                .sorted(Diagnostic.LogLine.MOST_TELLING_FIRST)
-                .limit(LINES)
+        var sorted = byShape.values().stream().sorted(Diagnostic.LogLine.MOST_TELLING_FIRST).toList();
+        // A migration or an empty start is logged once, and the errors of an outage would displace it.
+        var aboutData = sorted.stream().skip(LINES).filter(line -> Diagnostic.LogLine.changesData(line.text()));
+        return Stream.concat(sorted.stream().limit(LINES), aboutData.limit(LINES / 2))
                 .map(line -> new Diagnostic.LogLine(line.first(), line.last(), line.count(), masked(line.text())))
                 .toList();
     }
 
     /** Masks before it truncates, because a truncated URL no longer shows where its password ends. */
     private String masked(String text) {
-        return cut(secrets.of(StructuredLogLine.readable(text)));
+        return cut(secrets.of(text));
     }
 
     private static String shape(TimedLine line) {

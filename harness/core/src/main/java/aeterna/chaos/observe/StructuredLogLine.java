@@ -10,7 +10,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class StructuredLogLine {
     private static final List<String> MESSAGE = List.of("msg", "message");
     private static final List<String> LEVEL = List.of("level", "severity", "error_severity", "log.level");
-    private static final List<String> ERROR = List.of("error", "err", "exception");
+    private static final List<String> ERROR = List.of("error", "err", "exception", "exc_info", "stack_trace");
 
     private StructuredLogLine() {}
 
@@ -32,13 +32,13 @@ final class StructuredLogLine {
                         + first(fields, ERROR).map(error -> ": " + error).orElse("")));
     }
 
-    /** The first of those fields that is a string, or an object with a message. */
+    /** The first of those fields that is a string, or an object with a message, without its stack trace. */
     private static Optional<String> first(JsonNode fields, List<String> names) {
         return names.stream()
                 .map(fields::path)
                 .map(value -> value.isObject() ? value.path("message") : value)
                 .filter(JsonNode::isString)
-                .map(JsonNode::asString)
+                .map(value -> String.join(" ", StackTraces.without(value.asString().lines().toList(), text -> text)))
                 .findFirst();
     }
 }

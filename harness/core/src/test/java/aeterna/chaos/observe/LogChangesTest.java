@@ -2,6 +2,9 @@ package aeterna.chaos.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
 import aeterna.chaos.cluster.state.TimedLine;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.Histories;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.Arguments;
 
 /** The fault comes at 10 s, and the clients stop at 60 s. */
 class LogChangesTest {
@@ -104,4 +108,82 @@ class LogChangesTest {
                 .extracting(Diagnostic.LogLine::text)
                 .containsExactly("all connections are busy", "ERROR no connection");
     }
+
+
+    static Stream<Arguments> stackTraces() {
+        return Stream.of(
+                Arguments.of("""
+                    Internal Server Error: /api/orders/
+                    Traceback (most recent call last):
+                      File "/usr/lib/django/db/backends/utils.py", line 105, in _execute
+                        return self.cursor.execute(sql, params)
+                               ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
+                    psycopg.errors.UndefinedColumn: column "note" does not exist
+                    LINE 1: SELECT "note" FROM "shop_order"
+                                   ^
+
+                    The above exception was the direct cause of the following exception:
+
+                    Traceback (most recent call last):
+                      File "/usr/lib/django/core/handlers/exception.py", line 55, in inner
+                        raise dj_exc_value.with_traceback(traceback) from exc_value
+                    shop.DoesNotExist: no such order
+                    """, List.of(
+                        "psycopg.errors.UndefinedColumn: column \"note\" does not exist",
+                        "shop.DoesNotExist: no such order",
+                        "Internal Server Error: /api/orders/")),
+                Arguments.of("""
+                    java.lang.IllegalStateException: no order
+                    \tat shop.Orders.find(Orders.java:12)
+                    Caused by: java.sql.SQLException: no column
+                    \t... 12 common frames omitted
+                    """, List.of("java.lang.IllegalStateException: no order", "Caused by: java.sql.SQLException: no column")),
+                Arguments.of("""
+                    panic: runtime error: invalid memory address
+                    [signal SIGSEGV: segmentation violation code=0x1 addr=0x0 pc=0x47f1d6]
+
+                    goroutine 7 [running]:
+                    panic({0x6a1e40, 0x8f0a10})
+                    main.(*store).failOver(0x0, {0x7, 0x1})
+                    \t/app/store.go:12 +0x16
+                    main.main()
+                    created by net/http.(*Server).Serve in goroutine 1
+                    exit status 2
+                    """, List.of("panic: runtime error: invalid memory address")),
+                Arguments.of("""
+                    node:events:497
+                          throw er; // Unhandled 'error' event
+                          ^
+
+                    TypeError: order.note is undefined
+                        at find (/app/orders.js:12:3)
+                    Emitted 'error' event on Client instance at:
+                      errno: -111,
+                    }
+
+                    Node.js v22.1.0
+                    """, List.of("TypeError: order.note is undefined")),
+                Arguments.of(
+                        "{\"message\":\"failed\",\"exc_info\":\"Traceback (most recent call last):\\n  File \\\"a.py\\\"\\nKeyError: 'note'\"}",
+                        List.of("failed: KeyError: 'note'")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("stackTraces")
+    void ofAStackTraceOnlyTheMessagesAreKept(String log, List<String> messages) {
+        log.lines().forEach(line -> logs("web-1", 11, line));
+
+        assertThat(found()).extracting(Diagnostic.LogLine::text).isEqualTo(messages);
+    }
+
+    @Test
+    void theErrorsOfAnOutageDoNotDisplaceAMigration() {
+        logs("web-1", 11, "migrating: drop column note");
+        for (var letter = 'a'; letter <= 'z'; letter++) {
+            logs("web-1", 12, "ERROR " + letter + ": connection refused");
+        }
+
+        assertThat(found()).extracting(Diagnostic.LogLine::text).contains("migrating: drop column note");
+    }
+
 }

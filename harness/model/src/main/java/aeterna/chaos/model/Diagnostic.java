@@ -43,9 +43,9 @@ public sealed interface Diagnostic extends Entry {
      * @param last when such a line was last written
      */
     record LogLine(long first, long last, int count, String text) {
-        /** A line tells more the more often it is repeated, and ten times as much if it reads like an error. */
+        /** A line tells more the more often it is repeated, ten times as much if it reads like an error, and most as an exception. */
         public static final Comparator<LogLine> MOST_TELLING_FIRST =
-                Comparator.comparingLong(line -> line.count * (alarms(line.text) ? -10L : -1L));
+                Comparator.comparingLong(line -> line.count * (isException(line.text) ? -30L : alarms(line.text) ? -10L : -1L));
 
         /** A word with a digit: a time, an address, an id or a count. An HTTP status is kept, because it tells an error from a success. */
         private static final Pattern VARIABLE = Pattern.compile("(?<![\\w.:-])(?![45]\\d\\d )[\\w.:-]*\\d[\\w.:-]*");
@@ -54,13 +54,44 @@ public sealed interface Diagnostic extends Entry {
                 Pattern.compile("(?i)error|fatal|panic|exception|fail|refused|timed? ?out|warn|unable|cannot|can't"
                         + "|denied|reset|lost|exhaust|exceed|too many");
 
+        /** The class of an exception before its message, as Python, Java and Node.js print it, or Go's panic. */
+        private static final Pattern EXCEPTION = Pattern.compile("(?:Caused by: |Exception in thread \"[^\"]*\" )?"
+                + "(?:[a-z][\\w$.]*\\.[A-Z][\\w$]*|\\w*(?:Error|Exception)(?: \\[\\w+])?|panic|fatal error): ");
+
+        private static final Pattern DATA_CHANGE = Pattern.compile("(?i)drop|delet|remov|truncat|discard|wip(e|ing)|purg|creat|empty|schema"
+                + "|migrat|applying|initdb|seed|copy|restor|recover|replay|snapshot|corrupt|evict|rewind|roll(ed|ing)? ?back");
+        /** The errors of any outage, and an access log's requests. */
+        private static final Pattern UNAVAILABLE = Pattern.compile("(?i)refused|timed? ?out|deadline exceeded|unreachable|unavailable"
+                + "|no route|no such host|reset by peer|broken pipe|\\bEOF\\b|(not|to|can't) (re)?connect|ECONN|is (starting up|shutting down)"
+                + "|connection (\\w+ )?(closed|lost|failed)|(closed|terminating|lost) (the )?connection|\\b50[234]\\b|HTTP/[12]");
+
+        /** The line without the class of its exception. A library often repeats the message of the exception that it wraps. */
+        public static String message(String text) {
+            var exception = EXCEPTION.matcher(text);
+            return exception.lookingAt() ? text.substring(exception.end()) : text;
+        }
+
+        public static boolean isException(String text) {
+            return EXCEPTION.matcher(text).lookingAt();
+        }
+
+        /** Whether it only says that something could not be reached. */
+        public static boolean reportsOutage(String text) {
+            return UNAVAILABLE.matcher(text).find();
+        }
+
+        /** Whether it tells of something that was done to stored data, such as a migration or an empty start. */
+        public static boolean changesData(String text) {
+            return DATA_CHANGE.matcher(text).find() && !reportsOutage(text);
+        }
+
         /** What similar lines have in common. */
         public static String shape(String text) {
             return VARIABLE.matcher(text).replaceAll("#");
         }
 
         public static boolean alarms(String text) {
-            return ALARMING.matcher(text).find();
+            return ALARMING.matcher(text).find() || isException(text);
         }
     }
 

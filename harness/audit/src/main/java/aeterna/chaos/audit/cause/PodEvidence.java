@@ -20,9 +20,6 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
     /** A shorter time is usual while a container starts. */
     private static final double THROTTLED_SHARE = 0.25;
 
-    /** What a store does at its start can be why its data is gone. */
-    private static final Pattern ABOUT_DATA = Pattern.compile(
-            "(?i)drop|delet|remov|truncat|discard|wip(e|ing)|creat|empty|schema|migrat|initdb|seed|copy|restor|recover|replay|snapshot");
 
     private record Logged(PodLife pod, Diagnostic.LogLine line) {}
 
@@ -30,6 +27,7 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
     List<String> logLines() {
         var lostData = facts.history.all(Finding.class).anyMatch(Finding::lostData);
         var order = Comparator.comparing((Logged one) -> !precededExit(one))
+                .thenComparing(one -> lostData && !Diagnostic.LogLine.changesData(one.line().text()))
                 .thenComparing(Logged::line, Diagnostic.LogLine.MOST_TELLING_FIRST);
         return workloads.stream()
                 .flatMap(workload -> {
@@ -38,15 +36,10 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                             .flatMap(pod -> facts.log(pod).map(line -> new Logged(pod, line)))
                             .filter(one -> period.touches(
                                     one.line().first() - Facts.BLUR, one.line().last() + Facts.BLUR))
-                            .filter(one -> !isRoutine(one)
-                                    || precededExit(one)
-                                    || (lostData
-                                            && ABOUT_DATA
-                                                    .matcher(one.line().text())
-                                                    .find()))
+                            .filter(one -> lostData ? bearsOnLoss(one) : !isRoutine(one) || precededExit(one))
                             .sorted(order)
                             .filter(one -> shapes.add(
-                                    Diagnostic.LogLine.shape(one.line().text())))
+                                    Diagnostic.LogLine.shape(Diagnostic.LogLine.message(one.line().text()))))
                             .limit(LINES_OF_WORKLOAD);
                 })
                 .sorted(order)
@@ -55,6 +48,13 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                         + (one.line().count() > 1 ? ", " + one.line().count() + " times" : "") + ": "
                         + one.line().text())
                 .toList();
+    }
+
+    /** The errors of an outage do not say why data is gone. Other errors can, such as those of a record that cannot be read. */
+    private boolean bearsOnLoss(Logged one) {
+        var text = one.line().text();
+        return Diagnostic.LogLine.changesData(text)
+                || (!Diagnostic.LogLine.reportsOutage(text) && (Diagnostic.LogLine.alarms(text) || precededExit(one)));
     }
 
     /** The last error and the last line of a container that exited say why it did, however often its peers complain. */

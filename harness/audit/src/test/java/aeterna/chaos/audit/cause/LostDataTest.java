@@ -1,5 +1,6 @@
 package aeterna.chaos.audit.cause;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static aeterna.chaos.audit.cause.Expected.cause;
 import static aeterna.chaos.audit.cause.Expected.noCause;
 import static aeterna.chaos.audit.cause.Scene.container;
@@ -95,4 +96,18 @@ class LostDataTest {
         noCause(lostItsPrimary("", "db-2").lost(-5, 0));
         noCause(lostItsPrimary("synchronous: {method: any, number: 1}", "db-2").lost(-1, 0));
     }
+
+
+    @Test
+    void theErrorsOfTheOutageAreNoEvidenceOfALoss() {
+        var scene = replaced("/data/db", MOUNT, CLAIM);
+        scene.latest()
+                .logs(1, 9, "ERROR cannot create the order: connection refused")
+                .logs(1, 9, "POST /orders HTTP/1.1 503")
+                .logs(2, 50, "checkpoint complete")
+                .logs(3, 3, "initialising an empty database");
+
+        assertThat(scene.lost(-5, 0).logLines()).singleElement().asString().endsWith("initialising an empty database");
+    }
+
 }
