@@ -3,6 +3,7 @@ package aeterna.chaos.docs;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.client.http.ClientHeader;
+import aeterna.chaos.client.http.HttpPlanKeys;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.stackfile.ClientSection;
@@ -85,7 +86,14 @@ final class ClientTables {
                 key.description() + restriction);
         var nested = key.equals(ClientHeader.HEADERS)
                 ? ClientHeader.VALUE.keys().stream().flatMap(inner -> rows(name + ".NAME.", inner, ""))
-                : key.type().keys().stream().flatMap(inner -> rows(name + ".", inner, ""));
+                : nestedKeys(key).stream().flatMap(inner -> rows(name + ".", inner, ""));
         return Stream.concat(Stream.of(row), nested);
+    }
+
+    /** The keys of an HTTP request are listed once, under {@code read}. */
+    private static List<Key<?>> nestedKeys(Key<?> key) {
+        return key.equals(HttpPlanKeys.READ)
+                ? HttpPlanKeys.requestKeys()
+                : key.type().keys();
     }
 }

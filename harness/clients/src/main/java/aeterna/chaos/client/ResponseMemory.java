@@ -43,16 +43,16 @@ public final class ResponseMemory implements AutoCloseable {
         }
     }
 
-    /** @param wait how long to wait for memory */
-    public ResponseMemory(int limit, Duration wait) {
+    /** Waits for memory for only a part of the deadline, so that the response that gets it can still be read in time. */
+    public ResponseMemory(int limit, Duration deadline) {
         this.limit = limit;
-        this.wait = wait;
+        wait = deadline.dividedBy(4);
     }
 
     /** Reads a whole body, and passes it on while its memory is still reserved. */
-    public static <T> T read(Response response, Duration wait, Function<Buffer, T> use) throws IOException {
+    public static <T> T read(Response response, Duration deadline, Function<Buffer, T> use) throws IOException {
         var limit = response.code() >= 500 ? SMALL_LIMIT : LIMIT;
-        try (var memory = new ResponseMemory(limit, wait)) {
+        try (var memory = new ResponseMemory(limit, deadline)) {
             var body = new Buffer();
             var source = response.body().source();
             for (var count = source.read(body, BLOCK); count >= 0; count = source.read(body, BLOCK)) {
@@ -63,9 +63,9 @@ public final class ResponseMemory implements AutoCloseable {
     }
 
     /** The same for a text in the response's charset. */
-    public static <T> T readText(Response response, Duration wait, Function<String, T> use) throws IOException {
+    public static <T> T readText(Response response, Duration deadline, Function<String, T> use) throws IOException {
         var type = response.body().contentType();
-        return read(response, wait, body -> {
+        return read(response, deadline, body -> {
             try {
                 return use.apply(ResponseBody.create(body, type, body.size()).string());
             } catch (IOException impossible) {

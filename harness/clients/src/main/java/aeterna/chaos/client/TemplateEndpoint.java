@@ -221,7 +221,7 @@ public final class TemplateEndpoint implements CustomEndpoint {
                     case READ_KEY -> plan.read().map(HttpPlan.RecordRead::request);
                     case WRITE, UNCHECKED_WRITE -> plan.write().stream().reduce((earlier, later) -> later);
                 };
-        return transport.redaction().of(step.orElse(plan.poll()).toString());
+        return transport.redaction().of(step.map(HttpStep::toString).orElseGet(plan::toString));
     }
 
     @Override
@@ -292,7 +292,9 @@ public final class TemplateEndpoint implements CustomEndpoint {
     @Override
     public Reply ping() {
         try (var session = forCheck()) {
-            return session.read(timeout);
+            var reply = session.read(timeout);
+            // The service is up, and waiting would not shrink its answer. The warm-up reports it as a bad request.
+            return session.http.gotOversizedSuccess() ? Reply.ok("", 0) : reply;
         }
     }
 
@@ -351,7 +353,7 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
         @Override
         public Reply read(Duration within) {
-            var poll = List.of(plan.poll());
+            var poll = plan.poll();
             return compared(UsualAnswers.AnswerKind.POLL, poll, user.send(http, poll, "", Map.of(), within))
                     .ofRead();
         }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 
@@ -30,7 +29,6 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
 
     /** How much of the time before the experiment shows what is normal. */
     private static final Duration BASELINE = Duration.ofMinutes(2);
-
 
     /** The lines of one pod. */
     public record PodLog(PodStatus pod, List<TimedLine> lines) {}
@@ -113,7 +111,9 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
                         (first, next) -> new Diagnostic.LogLine(first.first(), at, first.count() + 1, first.text()));
             }
         }
-        var sorted = byShape.values().stream().sorted(Diagnostic.LogLine.MOST_TELLING_FIRST).toList();
+        var sorted = byShape.values().stream()
+                .sorted(Diagnostic.LogLine.MOST_TELLING_FIRST)
+                .toList();
         // A migration or an empty start is logged once, and the errors of an outage would displace it.
         var aboutData = sorted.stream().skip(LINES).filter(line -> Diagnostic.LogLine.changesData(line.text()));
         return Stream.concat(sorted.stream().limit(LINES), aboutData.limit(LINES / 2))

@@ -1,9 +1,9 @@
 package aeterna.chaos.observe;
 
-import java.util.function.Function;
 import aeterna.chaos.model.Diagnostic;
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Tells the message of an exception from the rest of its stack trace, which is as frequent and tells less. */
 final class StackTraces {
@@ -32,14 +32,17 @@ final class StackTraces {
 
     /** The lines that are neither frames nor filler. In a log with frames, an indented line is source code or an exception's field. */
     static <T> List<T> without(List<T> lines, Function<T, String> text) {
-        var traced = lines.stream().anyMatch(line -> FRAME.matcher(text.apply(line)).matches());
+        var traced =
+                lines.stream().anyMatch(line -> FRAME.matcher(text.apply(line)).matches());
         return lines.stream()
                 .filter(line -> !isFiller(text.apply(line), traced))
                 .toList();
     }
 
     private static boolean isFiller(String line, boolean traced) {
-        return (traced && (line.startsWith("  ") || line.startsWith("\t")) && !Diagnostic.LogLine.isException(line.strip()))
+        return (traced
+                        && (line.startsWith("  ") || line.startsWith("\t"))
+                        && !Diagnostic.LogLine.isException(line.strip()))
                 || FILLER.matcher(line).matches();
     }
 }

@@ -38,7 +38,8 @@ final class StructuredLogLine {
                 .map(fields::path)
                 .map(value -> value.isObject() ? value.path("message") : value)
                 .filter(JsonNode::isString)
-                .map(value -> String.join(" ", StackTraces.without(value.asString().lines().toList(), text -> text)))
+                .map(value -> String.join(
+                        " ", StackTraces.without(value.asString().lines().toList(), text -> text)))
                 .findFirst();
     }
 }

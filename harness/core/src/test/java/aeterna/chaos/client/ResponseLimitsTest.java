@@ -40,6 +40,18 @@ class ResponseLimitsTest {
     }
 
     private static Reply read(String keys, int mebibytes, Opening opening) throws Exception {
+        return ask(keys, mebibytes, opening, endpoint -> {
+            try (var session = endpoint.open(Op.Connection.NEW)) {
+                return session.read(LONG);
+            }
+        });
+    }
+
+    private interface Question {
+        Reply to(Endpoint endpoint) throws Exception;
+    }
+
+    private static Reply ask(String keys, int mebibytes, Opening opening, Question question) throws Exception {
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var serving = new Thread(() -> {
                 try (var socket = server.accept()) {
@@ -60,11 +72,8 @@ class ResponseLimitsTest {
             });
             serving.start();
             var client = TestClients.parse("web", keys);
-            try (var session = client.protocol()
-                    .endpoint(TestClients.spec(client, "127.0.0.1:" + server.getLocalPort()))
-                    .open(Op.Connection.NEW)) {
-                return session.read(LONG);
-            }
+            return question.to(
+                    client.protocol().endpoint(TestClients.spec(client, "127.0.0.1:" + server.getLocalPort())));
         }
     }
 
@@ -96,6 +105,16 @@ class ResponseLimitsTest {
     void aBodyOverTheLimitIsABadRequest() throws Exception {
         assertRefused(read("http: 'web:80/'", 100, text(OK + "\r\n")), ResponseMemory.LIMIT);
         assertRefused(read("http: 'web:80/'", 100, text("HTTP/1.1 500 Error\r\n\r\n")), ResponseMemory.SMALL_LIMIT);
+    }
+
+    @Test
+    void theDeploymentDoesNotWaitForAnOversizedAnswerToShrink() throws Exception {
+        var keys = "http: 'web:80/', deadline: 30s";
+
+        assertThat(ask(keys, 40, text(OK + "\r\n"), Endpoint::ping).outcome()).isEqualTo(Op.Outcome.OK);
+        assertThat(ask(keys, 40, text("HTTP/1.1 500 Error\r\n\r\n"), Endpoint::ping)
+                        .outcome())
+                .isEqualTo(Op.Outcome.FAIL);
     }
 
     @Test

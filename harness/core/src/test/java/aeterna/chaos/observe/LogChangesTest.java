@@ -2,9 +2,6 @@ package aeterna.chaos.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.MethodSource;
 import aeterna.chaos.cluster.state.TimedLine;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.Histories;
@@ -14,8 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The fault comes at 10 s, and the clients stop at 60 s. */
 class LogChangesTest {
@@ -109,10 +109,10 @@ class LogChangesTest {
                 .containsExactly("all connections are busy", "ERROR no connection");
     }
 
-
     static Stream<Arguments> stackTraces() {
         return Stream.of(
-                Arguments.of("""
+                Arguments.of(
+                        """
                     Internal Server Error: /api/orders/
                     Traceback (most recent call last):
                       File "/usr/lib/django/db/backends/utils.py", line 105, in _execute
@@ -128,16 +128,21 @@ class LogChangesTest {
                       File "/usr/lib/django/core/handlers/exception.py", line 55, in inner
                         raise dj_exc_value.with_traceback(traceback) from exc_value
                     shop.DoesNotExist: no such order
-                    """, List.of(
-                        "psycopg.errors.UndefinedColumn: column \"note\" does not exist",
-                        "shop.DoesNotExist: no such order",
-                        "Internal Server Error: /api/orders/")),
-                Arguments.of("""
+                    """,
+                        List.of(
+                                "psycopg.errors.UndefinedColumn: column \"note\" does not exist",
+                                "shop.DoesNotExist: no such order",
+                                "Internal Server Error: /api/orders/")),
+                Arguments.of(
+                        """
                     java.lang.IllegalStateException: no order
                     \tat shop.Orders.find(Orders.java:12)
                     Caused by: java.sql.SQLException: no column
                     \t... 12 common frames omitted
-                    """, List.of("java.lang.IllegalStateException: no order", "Caused by: java.sql.SQLException: no column")),
+                    """,
+                        List.of(
+                                "java.lang.IllegalStateException: no order",
+                                "Caused by: java.sql.SQLException: no column")),
                 Arguments.of("""
                     panic: runtime error: invalid memory address
                     [signal SIGSEGV: segmentation violation code=0x1 addr=0x0 pc=0x47f1d6]
@@ -164,7 +169,8 @@ class LogChangesTest {
                     Node.js v22.1.0
                     """, List.of("TypeError: order.note is undefined")),
                 Arguments.of(
-                        "{\"message\":\"failed\",\"exc_info\":\"Traceback (most recent call last):\\n  File \\\"a.py\\\"\\nKeyError: 'note'\"}",
+                        "{\"message\":\"failed\",\"exc_info\":\"Traceback (most recent call last):"
+                                + "\\n  File \\\"a.py\\\"\\nKeyError: 'note'\"}",
                         List.of("failed: KeyError: 'note'")));
     }
 
@@ -185,5 +191,4 @@ class LogChangesTest {
 
         assertThat(found()).extracting(Diagnostic.LogLine::text).contains("migrating: drop column note");
     }
-
 }

@@ -82,7 +82,7 @@ class ClientSpecTest {
                 "http: 'web:80/', expect: {status: 200, body: pong}, write: {post: '${id}', expect: {status: 201}},"
                         + " read: '/${id}', mentions: 2"));
 
-        assertThat(web.poll().expect().orElseThrow().answer())
+        assertThat(web.poll().get(0).expect().orElseThrow().answer())
                 .isEqualTo(ExpectedAnswer.status(200).containing("pong"));
         assertThat(web.write())
                 .containsExactly(HttpStep.of("POST", "/", Optional.of("${id}"), ExpectedAnswer.status(201)));

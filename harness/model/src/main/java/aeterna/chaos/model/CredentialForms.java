@@ -45,7 +45,8 @@ public final class CredentialForms {
     private static final List<String> HINTS = List.of(
             "@", "pass", "pwd", "secret", "token", "credentials", "key", "authorization", "bearer", "cookie", ".eyj");
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("(?:true|false|null|YES|NO|PASSWORD|NAME)\\W*");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("(?:true|false|null|YES|NO|PASSWORD|NAME|changed|added|removed)\\W*");
     private static final Pattern SENSITIVE = Pattern.compile("(?i)pass|pwd|secret|token|key|auth|credential|cookie");
 
     private CredentialForms() {}

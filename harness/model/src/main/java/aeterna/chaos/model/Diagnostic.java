@@ -44,8 +44,8 @@ public sealed interface Diagnostic extends Entry {
      */
     record LogLine(long first, long last, int count, String text) {
         /** A line tells more the more often it is repeated, ten times as much if it reads like an error, and most as an exception. */
-        public static final Comparator<LogLine> MOST_TELLING_FIRST =
-                Comparator.comparingLong(line -> line.count * (isException(line.text) ? -30L : alarms(line.text) ? -10L : -1L));
+        public static final Comparator<LogLine> MOST_TELLING_FIRST = Comparator.comparingLong(
+                line -> line.count * (isException(line.text) ? -30L : alarms(line.text) ? -10L : -1L));
 
         /** A word with a digit: a time, an address, an id or a count. An HTTP status is kept, because it tells an error from a success. */
         private static final Pattern VARIABLE = Pattern.compile("(?<![\\w.:-])(?![45]\\d\\d )[\\w.:-]*\\d[\\w.:-]*");
@@ -58,12 +58,15 @@ public sealed interface Diagnostic extends Entry {
         private static final Pattern EXCEPTION = Pattern.compile("(?:Caused by: |Exception in thread \"[^\"]*\" )?"
                 + "(?:[a-z][\\w$.]*\\.[A-Z][\\w$]*|\\w*(?:Error|Exception)(?: \\[\\w+])?|panic|fatal error): ");
 
-        private static final Pattern DATA_CHANGE = Pattern.compile("(?i)drop|delet|remov|truncat|discard|wip(e|ing)|purg|creat|empty|schema"
-                + "|migrat|applying|initdb|seed|copy|restor|recover|replay|snapshot|corrupt|evict|rewind|roll(ed|ing)? ?back");
+        private static final Pattern DATA_CHANGE = Pattern.compile(
+                "(?i)drop|delet|remov|truncat|discard|wip(e|ing)|purg|creat|empty|schema"
+                        + "|migrat|applying|initdb|seed|copy|restor|recover|replay|snapshot|corrupt|evict|rewind|roll(ed|ing)? ?back");
         /** The errors of any outage, and an access log's requests. */
-        private static final Pattern UNAVAILABLE = Pattern.compile("(?i)refused|timed? ?out|deadline exceeded|unreachable|unavailable"
-                + "|no route|no such host|reset by peer|broken pipe|\\bEOF\\b|(not|to|can't) (re)?connect|ECONN|is (starting up|shutting down)"
-                + "|connection (\\w+ )?(closed|lost|failed)|(closed|terminating|lost) (the )?connection|\\b50[234]\\b|HTTP/[12]");
+        private static final Pattern UNAVAILABLE = Pattern.compile(
+                "(?i)refused|timed? ?out|deadline exceeded|unreachable|unavailable"
+                        + "|no route|no such host|reset by peer|broken pipe|\\bEOF\\b|(not|to|can't) (re)?connect|ECONN"
+                        + "|is (starting up|shutting down)"
+                        + "|connection (\\w+ )?(closed|lost|failed)|(closed|terminating|lost) (the )?connection|\\b50[234]\\b|HTTP/[12]");
 
         /** The line without the class of its exception. A library often repeats the message of the exception that it wraps. */
         public static String message(String text) {

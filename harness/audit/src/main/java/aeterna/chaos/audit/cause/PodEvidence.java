@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,14 +19,14 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
     /** A shorter time is usual while a container starts. */
     private static final double THROTTLED_SHARE = 0.25;
 
-
     private record Logged(PodLife pod, Diagnostic.LogLine line) {}
 
     /** The most telling new lines. The pods of a workload usually repeat each other. */
     List<String> logLines() {
         var lostData = facts.history.all(Finding.class).anyMatch(Finding::lostData);
         var order = Comparator.comparing((Logged one) -> !precededExit(one))
-                .thenComparing(one -> lostData && !Diagnostic.LogLine.changesData(one.line().text()))
+                .thenComparing(one ->
+                        lostData && !Diagnostic.LogLine.changesData(one.line().text()))
                 .thenComparing(Logged::line, Diagnostic.LogLine.MOST_TELLING_FIRST);
         return workloads.stream()
                 .flatMap(workload -> {
@@ -38,8 +37,8 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
                                     one.line().first() - Facts.BLUR, one.line().last() + Facts.BLUR))
                             .filter(one -> lostData ? bearsOnLoss(one) : !isRoutine(one) || precededExit(one))
                             .sorted(order)
-                            .filter(one -> shapes.add(
-                                    Diagnostic.LogLine.shape(Diagnostic.LogLine.message(one.line().text()))))
+                            .filter(one -> shapes.add(Diagnostic.LogLine.shape(
+                                    Diagnostic.LogLine.message(one.line().text()))))
                             .limit(LINES_OF_WORKLOAD);
                 })
                 .sorted(order)

@@ -1,10 +1,10 @@
 package aeterna.chaos.audit.cause;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static aeterna.chaos.audit.cause.Expected.cause;
 import static aeterna.chaos.audit.cause.Expected.noCause;
 import static aeterna.chaos.audit.cause.Scene.container;
 import static aeterna.chaos.audit.cause.Scene.podSpec;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Entry;
 import java.time.Duration;
@@ -97,7 +97,6 @@ class LostDataTest {
         noCause(lostItsPrimary("synchronous: {method: any, number: 1}", "db-2").lost(-1, 0));
     }
 
-
     @Test
     void theErrorsOfTheOutageAreNoEvidenceOfALoss() {
         var scene = replaced("/data/db", MOUNT, CLAIM);
@@ -109,5 +108,4 @@ class LostDataTest {
 
         assertThat(scene.lost(-5, 0).logLines()).singleElement().asString().endsWith("initialising an empty database");
     }
-
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Lists what a response has that a later one must not lack. Each trait reads as in "expected …". */
-final class AnswerTraits {
+public final class AnswerTraits {
     /** A key that looks like an id, a date or a host is data, and may disappear by itself. */
     private static final Pattern FIELD_NAME = Pattern.compile("[A-Za-z_@$][A-Za-z_-]{0,30}\\d?");
 
@@ -46,6 +46,15 @@ final class AnswerTraits {
             }
         }
         return traits;
+    }
+
+    /** Whether a text is a JSON object with an error, or of the type error. A failed status can be data, such as that of a job. */
+    public static boolean reportsError(String text) {
+        var json = text.stripLeading().startsWith("{") ? HttpAnswer.parse(text) : HttpOnce.JSON.missingNode();
+        return !NO_ERROR.contains(json.path("error").toString())
+                || !json.path("errors").isEmpty()
+                || Stream.of("type", "event")
+                        .anyMatch(name -> json.path(name).toString().equalsIgnoreCase("\"error\""));
     }
 
     /** The number of entries in the lists at the top of an answer, or directly inside its envelope. */

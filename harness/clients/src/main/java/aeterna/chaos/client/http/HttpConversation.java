@@ -133,7 +133,7 @@ public final class HttpConversation {
 
     /** Whether this login ended with a redirect to its own form. */
     boolean returnedToLogin() {
-        return redirectsToLogin(plan.poll(), lastAnswer());
+        return redirectsToLogin(plan.poll().get(0), lastAnswer());
     }
 
     /** OK if every request got its expected response. */

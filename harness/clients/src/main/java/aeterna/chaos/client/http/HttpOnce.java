@@ -52,6 +52,8 @@ public final class HttpOnce implements AutoCloseable {
     /** Clients by timeouts. Building one costs more than a request. */
     private final Map<List<Duration>, OkHttpClient> clients = new ConcurrentHashMap<>();
 
+    private volatile boolean oversizedSuccess;
+
     /** For plain HTTP/1.1. */
     public HttpOnce(Op.Connection connection) {
         this(connection, HttpTransport.PLAIN);
@@ -94,6 +96,11 @@ public final class HttpOnce implements AutoCloseable {
         return ports;
     }
 
+    /** Whether a request got a 2xx response that was over the size limit. */
+    public boolean gotOversizedSuccess() {
+        return oversizedSuccess;
+    }
+
     /** Interprets a response. */
     @FunctionalInterface
     public interface Meaning {
@@ -128,6 +135,7 @@ public final class HttpOnce implements AutoCloseable {
                 return reader.read(response);
             }));
         } catch (ResponseMemory.TooLarge tooLarge) {
+            oversizedSuccess |= departure.status / 100 == 2;
             return Reply.unknown("HTTP " + departure.status + ": " + tooLarge.getMessage());
         } catch (IOException broken) {
             var error = redaction.of((departure.status == 0

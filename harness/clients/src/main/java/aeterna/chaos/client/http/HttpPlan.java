@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * All requests of an HTTP client.
  *
- * @param poll a request that always succeeds while the service works
+ * @param poll the requests that always succeed while the service works
  * @param login empty for a client without one
  * @param write empty for a client that only reads
  * @param read empty if writes are not read back
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param loginEvery the interval of the logins that are measured
  */
 public record HttpPlan(
-        HttpStep poll,
+        List<HttpStep> poll,
         List<HttpStep> login,
         List<HttpStep> write,
         Optional<RecordRead> read,
@@ -53,7 +53,7 @@ public record HttpPlan(
 
     public static HttpPlan of(TemplateEndpoint.Dialogue dialogue) {
         return new HttpPlan(
-                HttpStep.of("GET", dialogue.path(), Optional.empty(), dialogue.expected()),
+                List.of(HttpStep.of("GET", dialogue.path(), Optional.empty(), dialogue.expected())),
                 List.of(),
                 dialogue.write().stream()
                         .map(write ->
@@ -106,6 +106,6 @@ public record HttpPlan(
     /** Omits the credentials. */
     @Override
     public String toString() {
-        return poll.toString();
+        return poll.stream().map(HttpStep::toString).collect(Collectors.joining(", then "));
     }
 }

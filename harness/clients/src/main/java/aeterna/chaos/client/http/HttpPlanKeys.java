@@ -48,10 +48,11 @@ public final class HttpPlanKeys {
             .withDefault("10s");
     static final Key<?> WRITE = Key.optional(
             "write", LOGIN.type(), "The requests that write one record, in the same form. They share cookies.");
-    static final Key<?> READ = Key.optional(
+    public static final Key<?> READ = Key.optional(
             "read",
-            HttpStepKeys.REQUEST,
-            "The request that returns a written record, or a list that has it. Without `write`, it replaces the GET of the path.");
+            LOGIN.type(),
+            "The request that returns a written record, or a list that has it. Without `write`, it replaces the GET of the path,"
+                    + " and can be several requests, such as a page and then its script.");
     static final Key<HttpStep.ResponseCheck> NOT_FOUND = Key.optional(
             "notFound",
             RESPONSE,
@@ -76,6 +77,11 @@ public final class HttpPlanKeys {
 
     private HttpPlanKeys() {}
 
+    /** The keys of one request. */
+    public static List<Key<?>> requestKeys() {
+        return HttpStepKeys.REQUEST.keys();
+    }
+
     /** The requests without anything from Secrets. Throws a {@link Problem} for those that cannot work. */
     static HttpPlan plan(String path, Arguments client) {
         var steps =
@@ -91,13 +97,15 @@ public final class HttpPlanKeys {
                                 () -> Placeholder.allowOnly(header.text(), keyForms, steps.names()))));
         Placeholder.allowOnly(path, KEY_FORMS, steps.names());
         var write = steps.read(client, WRITE, List.of(Placeholder.values()));
-        var read = steps.read(client, READ, keyForms).stream().findFirst();
+        var read = steps.read(client, READ, keyForms);
         var poll = new HttpStep("GET", "/" + path, Optional.empty(), Map.of(), Map.of(), client.find(EXPECT), Map.of());
         var plan = new HttpPlan(
-                read.filter(any -> write.isEmpty()).orElse(poll),
+                write.isEmpty() && !read.isEmpty() ? read : List.of(poll),
                 login,
                 write,
-                read.filter(any -> !write.isEmpty())
+                read.stream()
+                        .limit(write.isEmpty() ? 0 : 1)
+                        .findFirst()
                         .map(request -> new HttpPlan.RecordRead(
                                 request,
                                 client.find(STORED),
@@ -151,7 +159,7 @@ public final class HttpPlanKeys {
 
     private static List<String> used(HttpPlan plan) {
         var steps = Stream.of(
-                        Stream.of(plan.poll()),
+                        plan.poll().stream(),
                         plan.login().stream(),
                         plan.write().stream(),
                         plan.read().map(HttpPlan.RecordRead::request).stream())
@@ -161,21 +169,28 @@ public final class HttpPlanKeys {
                 .toList();
     }
 
-    private static void rejectIgnored(Arguments client, HttpPlan plan, Optional<HttpStep> read) {
+    private static void rejectIgnored(Arguments client, HttpPlan plan, List<HttpStep> read) {
         ClientKeys.requireWith(client, WRITE, MENTIONS, STORED, NOT_FOUND, IGNORE, ClientKeys.UNCHECKED_WRITES);
         ClientKeys.requireWith(client, READ, MENTIONS, STORED, NOT_FOUND, IGNORE);
         ClientKeys.requireWith(client, LOGIN, LOGGED_OUT, LOGIN_EVERY);
-        if (read.isPresent() && !client.has(WRITE) && client.has(EXPECT)) {
+        if (!read.isEmpty() && !client.has(WRITE) && client.has(EXPECT)) {
             throw client.problem(
                     EXPECT,
                     "'expect' has no effect, because 'read' replaces the GET of the path",
                     "Move it into 'read'.");
         }
-        if (read.filter(step -> !step.saves().isEmpty()).isPresent()) {
-            throw client.problem(READ, "no request follows 'read', so it cannot save a value", "Remove 'save'.");
+        if (read.size() > 1 && client.has(WRITE)) {
+            throw client.problem(
+                    READ,
+                    "with 'write', 'read' is the one request that returns a written record",
+                    "Move the other requests to the 'read' of a client without 'write'.");
         }
-        for (var key : List.of(LOGIN, WRITE)) {
-            for (var step : key == LOGIN ? plan.login() : plan.write()) {
+        if (!read.isEmpty() && !read.get(read.size() - 1).saves().isEmpty()) {
+            throw client.problem(
+                    READ, "no request follows the last one of 'read', so it cannot save a value", "Remove 'save'.");
+        }
+        for (var key : List.of(LOGIN, WRITE, READ)) {
+            for (var step : key == LOGIN ? plan.login() : key == WRITE ? plan.write() : read) {
                 for (var name : step.saves().keySet()) {
                     if (!used(plan).contains(name)) {
                         throw client.problem(

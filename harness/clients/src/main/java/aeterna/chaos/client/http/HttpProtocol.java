@@ -100,7 +100,7 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
     public boolean mayChangeData(Arguments client) {
         return declaresWrite(client)
                 || client.has(HttpPlanKeys.LOGIN)
-                || !HttpPlanKeys.plan("", client).poll().safe();
+                || !HttpPlanKeys.plan("", client).poll().stream().allMatch(HttpStep::safe);
     }
 
     @Override

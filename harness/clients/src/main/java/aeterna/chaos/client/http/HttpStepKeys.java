@@ -67,7 +67,7 @@ final class HttpStepKeys {
                     .type()
                     .orMapping(
                             ValueType.mapping(JSON_PATH, HEADER, COOKIE, REGEX).map(HttpStepKeys::capture))),
-            "Only in `login` and `write`: values for later requests, by name. Each is a JSONPath,"
+            "Values for later requests, by name. Each is a JSONPath,"
                     + " `{header: NAME}`, `{cookie: NAME}` or `{regex: PATTERN}`."
                     + " `regex` can also narrow a `jsonpath`, `header` or `cookie`.");
 

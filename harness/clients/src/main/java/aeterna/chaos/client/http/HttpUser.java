@@ -97,8 +97,8 @@ public final class HttpUser {
             return session.conversation();
         }
         try (var http = new HttpOnce(Op.Connection.NEW, transport)) {
-            var poll = conversation("", session.conversation().values(), Map.of())
-                    .send(http, List.of(plan.poll()), loginTimeout);
+            var poll =
+                    conversation("", session.conversation().values(), Map.of()).send(http, plan.poll(), loginTimeout);
             return poll.reply().outcome() == Op.Outcome.OK ? session.conversation() : poll;
         }
     }
@@ -142,7 +142,7 @@ public final class HttpUser {
             var outcome = conversation.send(http, steps, within).reply().outcome();
             if (outcome == Op.Outcome.OK) {
                 login.served(session);
-                if (!steps.contains(plan.poll())) {
+                if (!steps.equals(plan.poll())) {
                     survived = otherLogins;
                 }
             } else if (conversation.notFound()) {
@@ -184,7 +184,7 @@ public final class HttpUser {
         return conversation.reply().outcome() == Op.Outcome.FAIL
                 && (steps.equals(plan.write())
                         ? STALE_FORM.contains(status)
-                        : steps.contains(plan.poll()) && HttpOnce.notFound(status));
+                        : steps.equals(plan.poll()) && HttpOnce.notFound(status));
     }
 
     /**

@@ -35,7 +35,7 @@ abstract class MessageStream {
     /** Releases the connection without blocking. */
     abstract void release(boolean orderly);
 
-    /** Waits for the next message that contains the text. Each request has its own key. */
+    /** Waits for the next message that contains the text, or without one for any but an error. Each request has its own key. */
     final Reply await(String key, String expected, Duration within) {
         var reply = new CompletableFuture<Reply>();
         long servedBefore;
@@ -79,8 +79,10 @@ abstract class MessageStream {
 
     final synchronized void message(String text) {
         received++;
+        var failure = ErrorMessages.isError(text);
         for (var request : waiting.values()) {
-            if (text.contains(request.expected()) && request.reply().complete(Reply.ok("", 0))) {
+            var counts = request.expected().isEmpty() ? !failure : text.contains(request.expected());
+            if (counts && request.reply().complete(Reply.ok("", 0))) {
                 served++;
                 if (answersEach) {
                     return;

@@ -211,4 +211,24 @@ class StreamEndpointTest {
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).contains(advice));
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "data: {\"price\": 5, \"error\": null}   | OK",
+                "data: {\"error\": \"no database\"}      | FAIL",
+                "data: {\"type\": \"error\"}             | FAIL",
+                "event: error;data: no database          | FAIL"
+            })
+    void anErrorIsNoServedRequest(String event, Op.Outcome outcome) throws Exception {
+        web.enqueue(new MockResponse.Builder()
+                .addHeader("Content-Type", "text/event-stream")
+                .body(event.replace(';', '\n') + "\n\n")
+                .build());
+
+        try (var session = open("sse: 'chat:80/events'", Op.Connection.NEW)) {
+            assertThat(session.read(LONG).outcome()).isEqualTo(outcome);
+        }
+    }
 }
