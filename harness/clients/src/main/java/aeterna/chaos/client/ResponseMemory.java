@@ -96,8 +96,8 @@ public final class ResponseMemory implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (!overdrawn) {
-            throw new InterruptedIOException(
-                    "other large responses fill the harness's memory. Raise 'every', or the heap");
+            throw new InterruptedIOException("too many large responses arrive at once. They may be over the limit of "
+                    + (LIMIT >> 20) + " MiB. If they are not, raise 'every' or the heap");
         }
     }
 

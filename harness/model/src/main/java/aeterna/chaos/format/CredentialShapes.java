@@ -50,15 +50,15 @@ public final class CredentialShapes {
     private static final Pattern SYMBOL = Pattern.compile("[\\p{L}\\p{N}][!@#$%^&*+~|]|[!#^*+~|][\\p{L}\\p{N}]");
     private static final Pattern WORD = Pattern.compile(
             "[A-Z]?[a-z]{1,15}|[A-Z]{1,15}|(?:[a-z]{1,4}|[A-Z]{1,4})\\d{1,3}|v\\d(?:alpha|beta)\\d|k[38]s"
-                    // Camel case, with an acronym at either end.
+                    // Camel case, with at most one acronym.
                     + "|(?:[A-Z]{2,4}(?=[A-Z][a-z]{4})|No|If|On|Do|Pg)?[A-Z]?[a-z]{2,15}(?:[A-Z][a-z]{2,15}){0,6}"
-                    + "|(?:[A-Z][a-z]{3,15}){1,6}[A-Z]{2,3}");
+                    + "|(?:[A-Z][a-z]{3,15}){1,6}[A-Z]{2,4}(?:[A-Z][a-z]{2,15}){0,4}");
     /** A reference to a variable, or an option that sizes a JVM. */
     private static final Pattern SYNTAX = Pattern.compile("\\$[A-Z_]+|\\$\\([A-Z_]+\\)|\\$\\{[A-Za-z_.]+}"
             + "|-X(?:m[xsn]|ss)\\d{1,6}[kmgKMG]?|-XX:[-+]?[A-Z][A-Za-z1]+(?:=[\\d.]{1,6}[kmg]?)?");
     /** No word has these. */
     private static final Pattern UNPRONOUNCEABLE =
-            Pattern.compile("(?i)[^aeiouy\\d]{6}|^(?=.{6}).*(?:(?<!m)q[^ul]|j[^aeiousd])");
+            Pattern.compile("(?i)[^aeiouy\\d]{6}|^(?=.{6}).*(?:(?<!m)q(?!u|l|drant).|j[^aeiousd])");
 
     /** Words that settings commonly consist of, and that messages need. */
     private static final Set<String> VOCABULARY = Set.of("""
@@ -170,7 +170,8 @@ public final class CredentialShapes {
         return LIST.splitAsStream(value)
                 .filter(part -> part.length() >= SHORTEST_PASSWORD && !part.startsWith("-") && !isQuantity(part))
                 .filter(part -> !(part.matches("[a-z0-9_./-]+|/.*") && part.matches(".*[./].*") && isReadable(part)))
-                .filter(part -> !HOST.matcher(part).matches())
+                .filter(part ->
+                        !HOST.matcher(part).matches() && !QUOTE.matcher(part).find())
                 .filter(part -> !pieces(part).stream()
                         .allMatch(word -> isQuantity(word)
                                 || isName.test(word)

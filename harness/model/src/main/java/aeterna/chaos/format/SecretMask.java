@@ -30,6 +30,7 @@ public final class SecretMask {
     /** Under a key that suggests no credential, a shorter word or number is taken for a setting. */
     private static final int LONG = 16;
 
+    private static final int LONGEST_WORD = 64;
     /** Text that also occurs inside names, numbers and sentences. */
     private static final Pattern ORDINARY = Pattern.compile("[A-Z]?[a-z_./-]*|[A-Z_]*|[\\d.]*[a-z]{0,2}");
 
@@ -214,10 +215,10 @@ public final class SecretMask {
     private boolean isWords(String text, int from, int to) {
         var start = from;
         var end = to;
-        while (start > 0 && from - start < LONG && Character.isLetterOrDigit(text.charAt(start - 1))) {
+        while (start > 0 && from - start < LONGEST_WORD && Character.isLetterOrDigit(text.charAt(start - 1))) {
             start--;
         }
-        while (end < text.length() && end - to < LONG && Character.isLetterOrDigit(text.charAt(end))) {
+        while (end < text.length() && end - to < LONGEST_WORD && Character.isLetterOrDigit(text.charAt(end))) {
             end++;
         }
         var whole = text.substring(start, end);

@@ -87,4 +87,32 @@ class SecretMaskTest {
                     .matches(".{3,6}\\[redacted]");
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "orders-db:5432",
+                "http://api.example.com/v1/orders",
+                "/var/lib/postgresql/data",
+                "production",
+                "-Xmx512m",
+                "268435456",
+                "drop column item",
+                "- alert: PostgreSQLInstanceDown\n- alert: QdrantClusterDegraded",
+                "{\"config\":{\"entries\":[]}}"
+            })
+    void anOrdinarySettingStaysReadable(String value) {
+        mask.allow("orders-db");
+        mask.addSetting("ANY", value);
+
+        assertThat(mask.of(value)).isEqualTo(value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2", "swordfish", "my-secret-pw", "483920175", "correct-horse-battery-staple"})
+    void aPasswordThatPeopleChooseIsMaskedUnderAnyName(String password) {
+        mask.addSetting("ANY", password);
+
+        assertThat(mask.of("refused " + password + " for app")).isEqualTo("refused [redacted] for app");
+    }
 }
