@@ -172,6 +172,20 @@ public class SqlEndpoint implements CustomEndpoint {
                 }
             }
             return keys;
+        } catch (SQLException failed) {
+            // A primary that lost the table has lost every key. A standby may only lag.
+            if (SqlLookup.UNDEFINED_TABLE.equals(failed.getSQLState()) && isPrimary()) {
+                return Map.of();
+            }
+            throw failed;
+        }
+    }
+
+    private boolean isPrimary() throws SQLException {
+        try (var database = connect(timeout);
+                var statement = database.createStatement();
+                var row = statement.executeQuery("select " + ORIGIN)) {
+            return row.next() && row.getInt(2) != 0;
         }
     }
 

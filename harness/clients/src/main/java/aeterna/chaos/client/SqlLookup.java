@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Looks keys up on the PostgreSQL instance that a new connection reaches, which may be a standby. */
 record SqlLookup(SqlEndpoint endpoint, Duration timeout) implements KeyLookup {
-    private static final String UNDEFINED_TABLE = "42P01";
+    static final String UNDEFINED_TABLE = "42P01";
 
     @Override
     public Map<String, Boolean> find(List<String> keys) throws SQLException {

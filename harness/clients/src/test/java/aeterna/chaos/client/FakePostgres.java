@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -17,6 +18,9 @@ final class FakePostgres implements AutoCloseable {
 
     private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     final List<Socket> connections = new CopyOnWriteArrayList<>();
+
+    /** Whether statements about the clients' table fail, as they do after its loss. */
+    volatile boolean tableLost;
 
     FakePostgres() throws IOException {
         var thread = new Thread(() -> {
@@ -37,7 +41,7 @@ final class FakePostgres implements AutoCloseable {
         return "127.0.0.1:" + server.getLocalPort();
     }
 
-    private static void serve(DataInputStream in, DataOutputStream out) throws IOException {
+    private void serve(DataInputStream in, DataOutputStream out) throws IOException {
         while (ByteBuffer.wrap(in.readNBytes(in.readInt() - 4)).getInt() != STARTUP) {
             // Declines encryption.
             out.write('N');
@@ -47,7 +51,15 @@ final class FakePostgres implements AutoCloseable {
         send(out, 'Z', "I");
         while (true) {
             var type = in.readByte();
-            in.skipNBytes(in.readInt() - 4L);
+            var body = new String(in.readNBytes(in.readInt() - 4), StandardCharsets.UTF_8);
+            if (tableLost && body.contains(SqlEndpoint.TABLE)) {
+                send(out, 'E', "SERROR\0" + "C42P01\0" + "Mno such table\0\0");
+                // After an error, the server skips all messages up to the next Sync.
+                while (type != 'S') {
+                    type = in.readByte();
+                    in.skipNBytes(in.readInt() - 4L);
+                }
+            }
             switch (type) {
                 case 'P' -> send(out, '1', "");
                 case 'B' -> send(out, '2', "");

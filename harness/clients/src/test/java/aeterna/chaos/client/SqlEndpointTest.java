@@ -54,6 +54,16 @@ class SqlEndpointTest {
     }
 
     @Test
+    void aPrimaryThatLostTheTableHasNoKeys() throws Exception {
+        try (var postgres = new FakePostgres()) {
+            postgres.tableLost = true;
+
+            assertThat(new SqlEndpoint("db", postgres.address(), new SqlEndpoint.Login("a", "b", "c")).storedKeys("k"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void nothingIsMadeOnStandbys() throws Exception {
         var login = new SqlEndpoint.Login("a", "b", "c");
         try (var clientSession = SqlEndpoint.toStandbys("postgres replicas", "127.0.0.1:1", login)

@@ -62,7 +62,8 @@ import java.util.stream.Stream;
 final class BuiltInFaults {
     private static final String POD_GONE = "the pod's UID is gone, and its node runs none of its processes";
     private static final String STOPPED = "the host kernel reports every targeted process as stopped";
-    private static final String NO_PROCESS = "the host kernel lists no process of the targeted nodes";
+    private static final String POWER_LOST =
+            "the host kernel lists no process of the targeted nodes; after the boot, each volume has its synced canary and not its unsynced one";
     private static final String DRAINED = "the nodes are cordoned and run no process of an evictable pod";
     private static final String ROUTES = "connection tests fail only where intended";
     private static final String PAUSED = STOPPED + "; " + ROUTES;
@@ -194,24 +195,24 @@ final class BuiltInFaults {
             fault(
                             "power-off-node",
                             FaultForm.NODES,
-                            "Powers off a node without a shutdown.",
-                            NO_PROCESS,
+                            "Powers off a node without a shutdown. Its volumes lose all unsynced writes.",
+                            POWER_LOST,
                             BuiltInFaults::powerOff,
                             IN_FLIGHT)
                     .explored(Effect.STOPS),
             fault(
                             "power-off-zone",
                             FaultForm.ZONES,
-                            "Powers off every node of a zone.",
-                            NO_PROCESS,
+                            "Powers off every node of a zone. Their volumes lose all unsynced writes.",
+                            POWER_LOST,
                             BuiltInFaults::powerOff,
                             IN_FLIGHT)
                     .explored(Effect.STOPS),
             fault(
                             "power-cut",
                             FaultForm.ANY_TARGET,
-                            "Powers off a pod's node, whose volumes lose all unsynced writes.",
-                            NO_PROCESS + "; after the boot, each volume has its synced canary and not its unsynced one",
+                            "As power-off-node, but not applicable to a target without a volume.",
+                            POWER_LOST,
                             args -> PowerCut.of(args.target()))
                     .onVolume()
                     .explored(Effect.STOPS),
