@@ -11,8 +11,8 @@ class StackSecretsTest {
     @Test
     void onlyPermittedSecretsAreReadByName() {
         var cluster = new FakeCluster();
-        cluster.objects.put("Secret/db", "{data: {password: dHVsaXA=, token: c2hvcA==}}");
-        cluster.objects.put("Secret/other", "{data: {password: cm9zZQ==}}");
+        cluster.objects.put("Secret/db", "{kind: Secret, data: {password: dHVsaXA=, token: c2hvcA==}}");
+        cluster.objects.put("Secret/other", "{kind: Secret, data: {password: cm9zZQ==}}");
         try (var secrets = new StackSecrets()) {
             secrets.follow(cluster.on(new FakeMachines("node-1")), "shop", Set.of("db", "missing"));
             assertThat(secrets.mask().of("tulip rose shop")).isEqualTo("[redacted] rose shop");

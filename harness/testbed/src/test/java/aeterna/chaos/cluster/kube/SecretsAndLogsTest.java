@@ -3,6 +3,7 @@ package aeterna.chaos.cluster.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.manifest.KubeObjects;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -67,10 +68,10 @@ class SecretsAndLogsTest {
             });
             var seen = new LinkedBlockingQueue<String>();
 
-            try (var watch = cluster.watchConfiguration(
-                    secret -> seen.add(secret.textsAt("data").get("password")))) {
-                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("1111");
-                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("2222");
+            try (var watch = cluster.watchConfiguration(secret -> seen.add(
+                    KubeObjects.kind(secret) + " " + secret.textsAt("data").get("password")))) {
+                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("Secret 1111");
+                assertThat(seen.poll(1, TimeUnit.MINUTES)).isEqualTo("Secret 2222");
             }
         }
     }
