@@ -100,14 +100,14 @@ public final class TestbedDefaults {
                 new TestbedRequest.Origins(
                         origin(topology, wanted.containsKey("topology")),
                         origin(timers, wanted.containsKey("timers")),
-                        TestbedRequest.Origin.DEFAULT));
+                        TestbedRequest.SettingOrigin.DEFAULT));
     }
 
-    private static TestbedRequest.Origin origin(String option, boolean stated) {
+    private static TestbedRequest.SettingOrigin origin(String option, boolean stated) {
         if (!option.isEmpty()) {
-            return TestbedRequest.Origin.OPTION;
+            return TestbedRequest.SettingOrigin.OPTION;
         }
-        return stated ? TestbedRequest.Origin.STACK : TestbedRequest.Origin.DEFAULT;
+        return stated ? TestbedRequest.SettingOrigin.STACK : TestbedRequest.SettingOrigin.DEFAULT;
     }
 
     /** The testbed that the options select. */

@@ -17,7 +17,7 @@ import aeterna.chaos.model.testbed.Capability;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
-/** As {@link PowerOffNode}, but meant to test durability. The run is not applicable if the nodes have no volume, or if a target pod has none. */
+/** As {@link PowerOffNode}, but not applicable if the nodes have no volume, or if a target pod has none. */
 @API(status = STABLE)
 public final class PowerCut extends NodeOutage {
     private static final String ONLY_CLAIMS =

@@ -96,7 +96,7 @@ public final class VerdictConditions {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The spared mounts that a pod was writing to. Any of them could hold acknowledged data. Replicas share their paths, so the pods are left out. */
+    /** The spared mounts that a pod was writing to. Replicas share their paths, so the pods are left out. */
     private static Optional<String> sparedMounts(History history) {
         var paths = history.injection().stream()
                 .flatMap(act -> act.planned().sparedMounts().stream())

@@ -12,11 +12,16 @@ import aeterna.chaos.model.testbed.NodeTimers;
 public record TestbedRequest(String name, Topology topology, NodeTimers timers, String provider, Origins origins) {
     /** A request in which every setting was chosen. */
     public TestbedRequest(String name, Topology topology, NodeTimers timers, String provider) {
-        this(name, topology, timers, provider, new Origins(Origin.OPTION, Origin.OPTION, Origin.OPTION));
+        this(
+                name,
+                topology,
+                timers,
+                provider,
+                new Origins(SettingOrigin.OPTION, SettingOrigin.OPTION, SettingOrigin.OPTION));
     }
 
     /** What decided a setting. */
-    public enum Origin {
+    public enum SettingOrigin {
         OPTION,
         /** The stack file or the profile. */
         STACK,
@@ -24,11 +29,11 @@ public record TestbedRequest(String name, Topology topology, NodeTimers timers, 
     }
 
     /** The origin of each setting. */
-    public record Origins(Origin topology, Origin timers, Origin provider) {}
+    public record Origins(SettingOrigin topology, SettingOrigin timers, SettingOrigin provider) {}
 
     public TestbedRequest by(String other) {
         return new TestbedRequest(
-                name, topology, timers, other, new Origins(origins.topology, origins.timers, Origin.OPTION));
+                name, topology, timers, other, new Origins(origins.topology, origins.timers, SettingOrigin.OPTION));
     }
 
     /**
@@ -36,10 +41,11 @@ public record TestbedRequest(String name, Topology topology, NodeTimers timers, 
      * profile, and is not taken.
      */
     public TestbedRequest inheriting(TestbedRequest running) {
-        var ofTopology =
-                origins.topology == Origin.DEFAULT && running.origins.topology == Origin.OPTION ? running : this;
-        var ofTimers = origins.timers == Origin.DEFAULT ? running : this;
-        var ofProvider = origins.provider == Origin.DEFAULT ? running : this;
+        var ofTopology = origins.topology == SettingOrigin.DEFAULT && running.origins.topology == SettingOrigin.OPTION
+                ? running
+                : this;
+        var ofTimers = origins.timers == SettingOrigin.DEFAULT ? running : this;
+        var ofProvider = origins.provider == SettingOrigin.DEFAULT ? running : this;
         return new TestbedRequest(
                 name,
                 ofTopology.topology,

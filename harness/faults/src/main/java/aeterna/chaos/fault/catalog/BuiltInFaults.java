@@ -62,8 +62,8 @@ import java.util.stream.Stream;
 final class BuiltInFaults {
     private static final String POD_GONE = "the pod's UID is gone, and its node runs none of its processes";
     private static final String STOPPED = "the host kernel reports every targeted process as stopped";
-    private static final String POWER_LOST =
-            "the host kernel lists no process of the targeted nodes; after the boot, each volume has its synced canary and not its unsynced one";
+    private static final String POWER_LOST = "the host kernel lists no process of the targeted nodes;"
+            + " after the boot, each volume has its synced canary and not its unsynced one";
     private static final String DRAINED = "the nodes are cordoned and run no process of an evictable pod";
     private static final String ROUTES = "connection tests fail only where intended";
     private static final String PAUSED = STOPPED + "; " + ROUTES;
