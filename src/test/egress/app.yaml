@@ -55,6 +55,8 @@ spec:
       containers:
         - name: migrate
           image: nginx:1.29.4
+          # Without it, the stack could count as steady while the Job runs.
+          readinessProbe: {tcpSocket: {port: 80}}
           command:
             - bash
             - -c

@@ -4,6 +4,7 @@ import aeterna.chaos.check.BlindSpots;
 import aeterna.chaos.check.BuildWitness;
 import aeterna.chaos.check.ReleaseMeter;
 import aeterna.chaos.check.ServiceMeter;
+import aeterna.chaos.cluster.RejectedConnection;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.fault.SteppedFault;
@@ -508,6 +509,13 @@ final class Attempt {
         for (var watch : watches) {
             recorder.tryTo("observer", AttemptRecorder.LOOK, watch::close);
         }
+        // This is no observer, because a rejected connection can keep the stack unsteady, and observers then never
+        // start.
+        recorder.tryTo(
+                "egress",
+                AttemptRecorder.LOOK,
+                () -> RejectedConnection.statements(testbed.rejectedEgress())
+                        .forEach(what -> recorder.record(new RunEvent.NotTested(time.nanos(), what))));
         recorder.save();
     }
 

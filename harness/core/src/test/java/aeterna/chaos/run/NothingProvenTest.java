@@ -3,7 +3,10 @@ package aeterna.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
+import aeterna.chaos.cluster.RejectedConnection;
+import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fakes.FakeFault;
+import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
@@ -15,6 +18,7 @@ import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Verdict;
@@ -23,6 +27,7 @@ import aeterna.chaos.model.testbed.Machine;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -122,6 +127,25 @@ class NothingProvenTest extends RunnerRig {
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
                 .isEqualTo("not steady before the fault: everything ready: 2 of 3 ready (failing for 2 min)");
         assertThat(rig.fault.injected()).isFalse();
+    }
+
+    @Test
+    void anUnsteadyStackStillNamesItsRejectedDestinations() {
+        rig.steady = new SteadyCheck.Look(false, "the migration failed");
+        var usual = new FakeTestbed(rig.machines, Set.of(Capability.MACHINE_FREEZE));
+        var rejected = List.of(new RejectedConnection("pod shop/migrate", "db.test", "198.18.0.1", 5432));
+        var closed = (Testbed) Proxy.newProxyInstance(
+                Testbed.class.getClassLoader(),
+                new Class<?>[] {Testbed.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("rejectedEgress") ? rejected : method.invoke(usual, arguments));
+
+        var history = rig.runner(closed).run(rig.experiment().inject(rig.fault)).history();
+
+        assertThat(history.all(RunEvent.NotTested.class).map(RunEvent.NotTested::what))
+                .singleElement()
+                .asString()
+                .contains("db.test:5432");
     }
 
     @Test

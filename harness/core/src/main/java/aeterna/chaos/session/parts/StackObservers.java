@@ -8,7 +8,6 @@ import aeterna.chaos.model.Promise;
 import aeterna.chaos.observe.AutoscalerWatch;
 import aeterna.chaos.observe.ClusterEvidence;
 import aeterna.chaos.observe.CpuWaitWatch;
-import aeterna.chaos.observe.EgressWatch;
 import aeterna.chaos.observe.EventWatch;
 import aeterna.chaos.observe.HalfOpenWatch;
 import aeterna.chaos.observe.LeaderWatch;
@@ -62,7 +61,6 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence, 
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
             observers.add(new CpuWaitWatch(testbed, time));
             observers.add(new HalfOpenWatch(testbed, time));
-            observers.add(new EgressWatch(testbed, time));
             observers.add(new ServingPodWatch(
                     testbed,
                     Stream.concat(Stream.of(stack.namespace()), otherNamespaces.stream())
