@@ -1,6 +1,8 @@
 package aeterna.chaos.cluster.kube;
 
 import aeterna.chaos.cluster.state.PodStatus;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
@@ -26,9 +28,21 @@ final class CompactPodStore extends BasicItemStore<Pod> {
         var metadata = pod.getMetadata();
         metadata.setAnnotations(null);
         metadata.setManagedFields(null);
-        pod.setSpec(
-                new PodSpecBuilder().withNodeName(pod.getSpec().getNodeName()).build());
+        pod.setSpec(new PodSpecBuilder()
+                .withNodeName(pod.getSpec().getNodeName())
+                .withInitContainers(lean(pod.getSpec().getInitContainers()))
+                .withContainers(lean(pod.getSpec().getContainers()))
+                .build());
         return pod;
+    }
+
+    private static List<Container> lean(List<Container> containers) {
+        return containers.stream()
+                .map(container -> new ContainerBuilder()
+                        .withName(container.getName())
+                        .withImage(container.getImage())
+                        .build())
+                .toList();
     }
 
     @Override
