@@ -18,8 +18,8 @@ class LinksTest {
 
     @Test
     void everyLinkHasATarget() throws IOException {
-        var pages =
-                new ArrayList<>(List.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("stack/README.md")));
+        var pages = new ArrayList<>(List.of(
+                Path.of("README.md"), Path.of("CHANGELOG.md"), Path.of("CONTRIBUTING.md"), Path.of("stack/README.md")));
         try (var docs = Files.walk(Path.of("docs"))) {
             docs.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
         }
