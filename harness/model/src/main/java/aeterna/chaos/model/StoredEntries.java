@@ -31,6 +31,8 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.CpuShortage.class,
             RunEvent.OutageSaturated.class,
             RunEvent.LeaderHit.class,
+            RunEvent.ReplicasSeen.class,
+            ReleaseEvent.UpgradeMeasured.class,
             LedgerEvent.ClientNoticed.class,
             LedgerEvent.WritesFound.class,
             RunEvent.ServiceMeasured.class);
