@@ -37,6 +37,10 @@ public final class SecretMask {
     private static final Pattern PUBLIC_KEY = Pattern.compile(
             "(?i)(.*[_.-]|pg|db)?(user|(user|host|db)?name|host|port|database|namespace|region|bucket)");
 
+    /** Such as the expiry of a token. Its parts are in every line of a log. */
+    private static final Pattern TIMESTAMP =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.]+[ A-Z\\d:+-]{0,12}");
+
     private static final Pattern ESCAPED_BY_GO = Pattern.compile("[<>&]");
 
     /** Python and PHP escape these in JSON. */
@@ -92,7 +96,9 @@ public final class SecretMask {
     }
 
     private void hide(String value) {
-        if (value.length() >= SHORTEST && !value.matches("(?i)true|false|null|none|password|\\$[({][\\w.]+[)}]")) {
+        if (value.length() >= SHORTEST
+                && !TIMESTAMP.matcher(value).matches()
+                && !value.matches("(?i)true|false|null|none|password|\\$[({][\\w.]+[)}]")) {
             for (var from = 0; from + SHORTEST_PART <= value.length(); from++) {
                 parts.add(part(value, from));
             }

@@ -10,6 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretMaskTest {
+    @Test
+    void theExpiryOfATokenHidesNoTimestamps() {
+        var withExpiry = new SecretMask();
+        withExpiry.add("expiration", "2027-01-06T17:40:11Z");
+
+        assertThat(withExpiry.of("2027-01-05T17:41:02Z started")).isEqualTo("2027-01-05T17:41:02Z started");
+    }
+
     private final SecretMask mask = new SecretMask();
 
     @ParameterizedTest
