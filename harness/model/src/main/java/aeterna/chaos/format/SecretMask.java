@@ -38,8 +38,7 @@ public final class SecretMask {
             "(?i)(.*[_.-]|pg|db)?(user|(user|host|db)?name|host|port|database|namespace|region|bucket)");
 
     /** Such as the expiry of a token. Its parts are in every line of a log. */
-    private static final Pattern TIMESTAMP =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.]+[ A-Z\\d:+-]{0,12}");
+    private static final Pattern TIMESTAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[\\d:.+ TZ-]{0,28}");
 
     private static final Pattern ESCAPED_BY_GO = Pattern.compile("[<>&]");
 
