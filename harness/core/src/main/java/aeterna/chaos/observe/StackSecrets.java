@@ -3,6 +3,7 @@ package aeterna.chaos.observe;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.format.SecretMask;
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestValues;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.yaml.Yaml;
@@ -31,7 +32,12 @@ public final class StackSecrets implements AutoCloseable {
         mask.allow(Mark.NAMESPACE);
         permitted.forEach(name ->
                 testbed.cluster().manifest("v1", "Secret", namespace, name).ifPresent(secret -> add(List.of(secret))));
-        watch = testbed.cluster().watchConfiguration(object -> add(List.of(object)));
+        watch = testbed.cluster().watchConfiguration(object -> {
+            // The harness's record of the loaded images would hide their names.
+            if (!KubeObjects.id(object).equals("ConfigMap/aeterna-chaos-images")) {
+                add(List.of(object));
+            }
+        });
     }
 
     /** Adds the credentials of manifests. An error can quote them even if they never reach the cluster. */

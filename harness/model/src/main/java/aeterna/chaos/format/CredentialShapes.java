@@ -64,14 +64,14 @@ public final class CredentialShapes {
     private static final Set<String> VOCABULARY = Set.of("""
         all allkeys always api app application async asynchronous auto automatic backend cache client cluster committed config
         connection console controller critical data database debug default deployment dev development disable disabled enable
-        enabled error everysec external failover false follower frontend full horizontalpodautoscaler host http https immediate
-        info information internal json leader lfu local localhost logical lru main mariadb master memcached memory migrate
-        migration mode mongodb mysql namespace never no node noeviction none off on only operator optional password
+        enabled error everysec external failover false follower frontend full gunicorn horizontalpodautoscaler host http https
+        immediate info information internal json leader lfu local localhost logical lru main mariadb master memcached memory
+        migrate migration mode mongodb mysql namespace never no node noeviction none oauth off on only operator optional password
         persistentvolumeclaim plaintext poddisruptionbudget postgres postgresql prefer preferred primary prod production
-        prometheus qdrant rabbitmq read readonly ready recovery redis release replica replicas replication request requests
-        require required response rollback secondary sentinel serializable server service settings shutdown staging standalone
-        standard standby start stop sync synchronous test testing timeout transaction true unlimited verify volatile warn warning
-        worker write yes
+        prometheus psycopg python qdrant rabbitmq read readonly ready recovery redis release replica replicas replication request
+        requests require required response rollback secondary sentinel serializable server service settings shutdown sqlite
+        staging standalone standard standby start stop sync synchronous test testing timeout transaction true unlimited uvicorn
+        verify volatile warn warning worker write yes
         """.strip().split("\\s+"));
 
     private CredentialShapes() {}
