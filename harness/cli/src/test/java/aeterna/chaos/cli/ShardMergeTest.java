@@ -199,7 +199,7 @@ class ShardMergeTest {
                 .containsExactly("A.a", "B.b");
         assertThat(summary.get("shards")).hasToString("{\"count\":3,\"incomplete\":[]}");
         assertThat(merged().evidence(setting).resolve("pods.txt")).hasContent("web");
-        assertThat(merged().junit()).content().contains("tests=\"2\"", "errors=\"0\"");
+        assertThat(merged().junit()).content().contains("tests=\"3\"", "errors=\"0\"", "classname=\"gate\"");
         var page = Files.readString(merged().page());
         assertThat(chaos("report", reports())).isZero();
         assertThat(merged().page()).hasContent(page);

@@ -55,11 +55,9 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
                 .filter(image -> origins.built().containsKey(image)
                         || origins.named().containsKey(image)
                         || reference.origins().named().containsKey(image)
-                        || (changes.isEmpty() && hasMovingTag(image))
+                        || ((changes.isEmpty() || !code.isEmpty()) && hasMovingTag(image))
                         || (!code.isEmpty()
-                                && (supplied.isEmpty()
-                                        || supplied.stream()
-                                                .anyMatch(own -> owner(own).equals(owner(image))))))
+                                && (supplied.isEmpty() || supplied.stream().anyMatch(own -> areSiblings(own, image)))))
                 .toList();
         var undeclared = supplied.isEmpty() && origins.external().isEmpty();
         var changed = code.isEmpty() ? "" : Words.first(NAMED, code) + " changed, but ";
@@ -114,7 +112,15 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
         return ImageReference.parse(image).tag().matches("\\D+") && !image.contains("@");
     }
 
-    /** What a team's images have in common: {@code acme} in {@code acme/web}, or {@code shop} in {@code shop-web}. */
+    /** A team's images have one owner, or are tagged together. */
+    private static boolean areSiblings(String one, String other) {
+        return owner(one).equals(owner(other))
+                || ImageReference.parse(one)
+                        .tag()
+                        .equals(ImageReference.parse(other).tag());
+    }
+
+    /** Such as {@code acme} in {@code acme/web}, or {@code shop} in {@code shop-web}. */
     private static String owner(String image) {
         var name = ImageReference.parse(image).name();
         return name.contains("/") ? StringUtils.substringBeforeLast(name, "/") : StringUtils.substringBefore(name, "-");

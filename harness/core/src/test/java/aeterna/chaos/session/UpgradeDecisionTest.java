@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,12 +29,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a run with a reference decides before it has a testbed. The release has the images acme/web, acme/worker and postgres. */
 class UpgradeDecisionTest {
-    private static final List<String> IMAGES = List.of("acme/web:TAG", "acme/worker:TAG", "postgres:17");
+
     private static final String BOTH = "{acme/web: {run: x}, acme/worker: {run: x}}";
 
     @TempDir
     private Path directory;
 
+    private String worker = "acme/worker:TAG";
     private String build = "";
     private String tag = "1.0";
     private String name = "shop";
@@ -46,7 +48,9 @@ class UpgradeDecisionTest {
             String version, String stack, Map<String, String> named, Collection<String> otherBuilds, int replicas)
             throws IOException {
         var folder = Files.createDirectories(directory.resolve(version));
-        var written = IMAGES.stream().map(image -> image.replace("TAG", tag)).toList();
+        var written = Stream.of("acme/web:TAG", worker, "postgres:17")
+                .map(image -> image.replace("TAG", tag))
+                .toList();
         Files.writeString(
                 folder.resolve("app.yaml"), """
             {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
@@ -124,6 +128,16 @@ class UpgradeDecisionTest {
 
         assertThat(otherBuild.isEmpty() ? outcome(changed) : outcome(changed, otherBuild))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"worker:latest, unproven", "worker:TAG, unproven", "acme/worker:7, unproven", "grafana/agent:7, tested"
+    })
+    void anImageThatLooksLikeTheTeamsMustBeBuiltToo(String image, String expected) throws IOException {
+        build = "{acme/web: {run: x}}";
+        worker = image;
+
+        assertThat(outcome("code", "acme/web")).isEqualTo(expected);
     }
 
     @Test

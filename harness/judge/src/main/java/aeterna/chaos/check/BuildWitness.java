@@ -76,11 +76,19 @@ public final class BuildWitness {
         return periods.stream()
                 .flatMap(period -> containers.stream()
                         .filter(one -> period.started(one)
-                                && period.isForeign(one)
-                                && period.own().containsKey(one.image()))
-                        .map(one -> name(one) + " ran the " + period.otherName() + "'s build of " + one.image() + " in "
-                                + period.name()))
+                                && period.own().containsKey(one.image())
+                                && (period.isForeign(one) || missesRequired(period, one)))
+                        .map(one -> name(one) + " ran "
+                                + (period.isForeign(one) ? "the " + period.otherName() + "'s" : "another")
+                                + " build of " + one.image() + " in " + period.name()))
                 .findFirst();
+    }
+
+    /** With Helm 3, a hook that names its image by a digest gets the published build. */
+    private boolean missesRequired(VersionPeriod period, ReleaseEvent.ContainerRan container) {
+        var wanted = period.own().get(container.image());
+        return !wanted.equals(container.build())
+                && expected.required().stream().map(expected.release()::get).anyMatch(wanted::equals);
     }
 
     /** No deployment replaces a Job that has begun. */

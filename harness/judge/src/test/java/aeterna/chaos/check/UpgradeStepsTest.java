@@ -60,6 +60,7 @@ class UpgradeStepsTest {
         "Job/hook,     shop:dev, new,  1,  2, false",
         "Job/hook,     shop:dev, old, 11, 12, false",
         "Job/hook,     shop:dev, new, 41, 42, false",
+        "Job/hook,     shop:dev, published, 11, 12, false",
         "StatefulSet/a, shop:old, old, 0, 99, false",
         "StatefulSet/a, shop:new, new, 15, 99, false"
     })
