@@ -237,8 +237,7 @@ final class ListCommand implements Runnable {
     private void images(StackFile file) {
         var builds = new LocalBuilds(
                 cliContext.images(ImageMode.AUTO), ImageMode.AUTO, Stacks.localBuilds(cliContext.home()));
-        var images = new ImageSources(builds, CustomManifests.of(file, cliContext.programs(), builds))
-                .all(file.userWork().images());
+        var images = new ImageSources(builds, CustomManifests.of(file, cliContext.programs(), builds)).all(file);
         var width = images.stream()
                 .mapToInt(image -> image.reference().length())
                 .max()

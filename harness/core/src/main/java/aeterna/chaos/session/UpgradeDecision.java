@@ -31,7 +31,7 @@ record UpgradeDecision(Optional<UpgradePlan> upgrade, List<String> waived, List<
         // Without a chart, the built-in stack's versions differ only in the harness's own manifests.
         if (offered.isPresent()) {
             difference
-                    .untestedCode()
+                    .untestedCode(offered.get())
                     .ifPresent(why -> unproven.add("the release's code, because " + why + ". " + remedy(difference)));
         }
         if (mode == UpgradeMode.OFF) {

@@ -27,7 +27,7 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
     /** Whether the release needs no test: both revisions were built, and they deploy and test the same. */
     boolean isUnchanged(UpgradePlan upgrade) {
         return isNone()
-                && untestedCode().isEmpty()
+                && untestedCode(upgrade).isEmpty()
                 && changes.filter(files -> files.deployment().isEmpty()
                                 && (files.code().isEmpty() || upgrade.commandsReadNoCode()))
                         .isPresent();
@@ -39,12 +39,13 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
     }
 
     /** Why the release's code may be in none of its images, with the remedy; empty if it is in them. */
-    Optional<String> untestedCode() {
+    Optional<String> untestedCode(UpgradePlan upgrade) {
         var origins = release.origins();
         var supplied = supplied();
         var shared = release.images().entrySet().stream()
                 .filter(image -> image.getValue().flavour() == Image.Flavour.REAL)
                 .map(Map.Entry::getKey)
+                .filter(upgrade::deploys)
                 .filter(image -> isShared(image)
                         && !supplied.contains(image)
                         && !origins.external().contains(image))

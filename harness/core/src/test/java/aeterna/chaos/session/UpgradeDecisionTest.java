@@ -76,6 +76,8 @@ class UpgradeDecisionTest {
                 new ImageOverrides(named));
         plan.validate();
         var images = new TreeMap<String, Image>();
+        // The image of a container client is no part of the release.
+        images.put("acme/k6:latest", new Image("k6", Image.Flavour.REAL, "acme/k6:latest", "k6", "k6"));
         for (var image : written) {
             var id = image + (otherBuilds.stream().anyMatch(image::startsWith) ? " new" : "");
             images.put(image, new Image(image, Image.Flavour.REAL, image, id, id));

@@ -3,16 +3,20 @@ package aeterna.chaos.custom.deploy;
 import aeterna.chaos.image.Images.ImageAvailability;
 import aeterna.chaos.image.Recipe;
 import aeterna.chaos.model.testbed.ImageReference;
-import java.util.Collection;
+import aeterna.chaos.stackfile.StackFile;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Predicts where {@link LocalBuilds#ensure} gets a stack's images by default. Nothing is pulled or built. */
 public record ImageSources(LocalBuilds builds, CustomManifests manifests) {
     /** What a run does for an image. */
     public enum ImageState {
+        BUILT,
         PRESENT,
         PULLED,
         REPLACED,
@@ -23,12 +27,23 @@ public record ImageSources(LocalBuilds builds, CustomManifests manifests) {
     public record ImageSource(String reference, ImageState state, String detail) {}
 
     /** The images of the manifests, and those of the containers that Docker itself runs. */
-    public List<ImageSource> all(Collection<String> containers) {
-        var references = LocalBuilds.references(manifests, containers);
+    public List<ImageSource> all(StackFile file) {
+        var built = new TreeMap<String, Path>();
+        file.build()
+                .builds()
+                .forEach(build -> ImageOverrides.matching(build.image().text(), manifests.images())
+                        .forEach(reference -> built.put(reference, build.context())));
+        var references = LocalBuilds.references(manifests, file.userWork().images());
+        references.removeAll(built.keySet());
         var upstream = references.stream()
                 .flatMap(reference -> upstream(reference).stream())
                 .toList();
-        return all(references, builds.images().availability(upstream));
+        return Stream.concat(
+                        built.entrySet().stream()
+                                .map(image ->
+                                        new ImageSource(image.getKey(), ImageState.BUILT, "from " + image.getValue())),
+                        all(references, builds.images().availability(upstream)).stream())
+                .toList();
     }
 
     List<ImageSource> all(Set<String> references, Map<String, ImageAvailability> available) {
