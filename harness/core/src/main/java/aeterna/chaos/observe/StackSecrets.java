@@ -33,8 +33,8 @@ public final class StackSecrets implements AutoCloseable {
         permitted.forEach(name ->
                 testbed.cluster().manifest("v1", "Secret", namespace, name).ifPresent(secret -> add(List.of(secret))));
         watch = testbed.cluster().watchConfiguration(object -> {
-            // The harness's record of the loaded images would hide their names.
-            if (!KubeObjects.id(object).equals("ConfigMap/aeterna-chaos-images")) {
+            // The harness's own records would hide the names of images and clients.
+            if (!KubeObjects.id(object).startsWith("ConfigMap/aeterna-chaos-")) {
                 add(List.of(object));
             }
         });
