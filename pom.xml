@@ -24,7 +24,6 @@
         <module>harness/cli</module>
         <module>harness/bench</module>
         <module>src/package</module>
-        <module>src/package/relocations</module>
         <module>src/test</module>
     </modules>
 
@@ -288,25 +287,6 @@
                 </executions>
             </plugin>
             <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>build-helper-maven-plugin</artifactId>
-                <version>3.6.1</version>
-                <executions>
-                    <execution>
-                        <id>sources</id>
-                        <goals>
-                            <goal>add-source</goal>
-                        </goals>
-                        <configuration>
-                            <!-- Names that released programs use. -->
-                            <sources>
-                                <source>src/deprecated/java</source>
-                            </sources>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <version>3.15.0</version>
@@ -479,8 +459,7 @@
                             <compilerArgs combine.children="append">
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
-                                <!-- What is deprecated stays for released programs, and is not to be inlined. -->
-                                <arg>-Xplugin:ErrorProne -Xep:InlineMeSuggester:OFF</arg>
+                                <arg>-Xplugin:ErrorProne</arg>
                             </compilerArgs>
                             <annotationProcessorPaths>
                                 <path>

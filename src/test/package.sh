@@ -108,15 +108,4 @@ cd "$scratch/example"
 says 1 "PoolerLossIT.theOtherPoolerServes" mvn -B -s "$scratch/settings.xml" -Dmaven.repo.local="$scratch/repository" verify \
   -Dchaos.dryRun=true -Dchaos.testbed=not-there
 
-# Each release's example compiles against this version. The debug output has its class path.
-# From 1.1.0, a version is not redirected, so that a project which pins it keeps its rules. Such an example gets this version.
-[ -z "$(find "$scratch/published" -name 1.1.0)" ] || fail "the build redirects or replaces version 1.1.0"
-for released in "$home"/src/test/released/*/maven-project; do
-  copy=$scratch/$(basename "$(dirname "$released")")
-  cp -R "$released" "$copy"
-  sed "s|<version>1\.1\.0</version>|<version>$number</version>|" "$released/pom.xml" >"$copy/pom.xml"
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" says 0 "/aeterna-chaos-core-$number.jar" \
-    mvn -B -X -s "$scratch/settings.xml" -Dmaven.repo.local="$scratch/repository" -f "$copy" test-compile
-done
-
 echo "package: the archive and the artifact work outside of the checkout, $((SECONDS - began)) s"

@@ -11,19 +11,6 @@ trap 'rm -rf "$work"' EXIT
 
 mvn -B -q install --projects harness/junit --also-make -Dmaven.test.skip=true
 
-# Gradle follows a relocation to another version only through the module metadata.
-mvn -B -q install --file src/package/relocations
-mkdir "$work/released"
-cat >"$work/released/build.gradle" <<'END'
-repositories {
-    mavenCentral()
-    mavenLocal { content { includeGroup 'aeterna' } }
-}
-def released = configurations.detachedConfiguration(dependencies.create('aeterna:aeterna-chaos-core:1.0.0'))
-assert released.files*.name.any { it.startsWith('aeterna-chaos-core-') }
-END
-gradle --no-daemon --quiet --project-dir "$work/released" help >/dev/null
-
 cp -R examples/spring-boot "$work/notes"
 cd "$work/notes"
 mvn -B -q package

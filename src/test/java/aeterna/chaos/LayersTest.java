@@ -109,14 +109,7 @@ class LayersTest {
     static void read() {
         harness = new ClassFileImporter()
                 .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
-                .importPackages(ROOT)
-                .that(new DescribedPredicate<>("are no names of an earlier release") {
-                    @Override
-                    public boolean test(JavaClass found) {
-                        return !found.isAnnotatedWith(Deprecated.class)
-                                && found.getEnclosingClass().map(this::test).orElse(true);
-                    }
-                });
+                .importPackages(ROOT);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package aeterna.chaos.compatibility;
 
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +24,12 @@ public final class ApiTypes {
                 }
             }
         }
-        types.removeIf(type -> !type.isAnnotationPresent(API.class)
-                || type.isAnnotationPresent(Deprecated.class)
-                || SignatureListing.isMarkedInternal(type));
+        types.removeIf(type -> !type.isAnnotationPresent(API.class) || isMarkedInternal(type));
         return types;
+    }
+
+    static boolean isMarkedInternal(AnnotatedElement element) {
+        var api = element.getAnnotation(API.class);
+        return api != null && api.status() == API.Status.INTERNAL;
     }
 }

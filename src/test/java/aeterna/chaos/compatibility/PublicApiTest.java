@@ -1,5 +1,6 @@
 package aeterna.chaos.compatibility;
 
+import static aeterna.chaos.compatibility.ApiTypes.isMarkedInternal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.run.Experiment;
@@ -71,10 +72,6 @@ class PublicApiTest {
         var used = new TreeSet<String>();
         for (var user : classes) {
             user.getDirectDependenciesFromSelf().stream()
-                    // The compiler adds this bridge method to every Endpoint, for its deprecated supertype.
-                    .filter(dependency -> !dependency
-                            .getDescription()
-                            .contains("$Connection)> has return type <aeterna.chaos.client.Session>"))
                     .map(dependency -> dependency.getTargetClass().getBaseComponentType())
                     .filter(type -> isFromHarness(type, classes) && isInternal(type.reflect()))
                     .forEach(type -> used.add(type.getName()));
@@ -93,13 +90,13 @@ class PublicApiTest {
     private static Stream<String> leaks(Class<?> type) {
         var methods = Stream.<Executable>concat(Stream.of(type.getDeclaredMethods()), Stream.of(type.getConstructors()))
                 .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic())
-                .filter(member -> !isExcluded(member) && !setsInternalComponent(member))
+                .filter(member -> !isMarkedInternal(member) && !setsInternalComponent(member))
                 .flatMap(member -> leaks(member, SignatureTypes.in(member)));
         var fields = Stream.of(type.getDeclaredFields())
-                .filter(field -> Modifier.isPublic(field.getModifiers()) && !isExcluded(field))
+                .filter(field -> Modifier.isPublic(field.getModifiers()) && !isMarkedInternal(field))
                 .flatMap(field -> leaks(field, SignatureTypes.in(field.getGenericType())));
         var nested = Stream.of(type.getDeclaredClasses())
-                .filter(inner -> Modifier.isPublic(inner.getModifiers()) && !isExcluded(inner))
+                .filter(inner -> Modifier.isPublic(inner.getModifiers()) && !isMarkedInternal(inner))
                 .flatMap(PublicApiTest::leaks);
         return Stream.of(methods, fields, nested).flatMap(found -> found);
     }
@@ -118,20 +115,17 @@ class PublicApiTest {
                 && Arrays.equals(
                         member.getParameterTypes(),
                         Stream.of(components).map(RecordComponent::getType).toArray())
-                && Stream.of(components).anyMatch(component -> isExcluded(component.getAccessor()));
+                && Stream.of(components).anyMatch(component -> isMarkedInternal(component.getAccessor()));
     }
 
     private static boolean isInternal(JavaMember member) {
-        return isInternal(member.getOwner().reflect()) || isExcluded((AnnotatedElement) member.reflect());
+        return isInternal(member.getOwner().reflect()) || isMarkedInternal((AnnotatedElement) member.reflect());
     }
 
     private static boolean isInternal(Class<?> type) {
         var enclosing = type.getEnclosingClass();
-        return isExcluded(type) || (enclosing == null ? !type.isAnnotationPresent(API.class) : isInternal(enclosing));
-    }
-
-    private static boolean isExcluded(AnnotatedElement element) {
-        return element.isAnnotationPresent(Deprecated.class) || SignatureListing.isMarkedInternal(element);
+        return isMarkedInternal(type)
+                || (enclosing == null ? !type.isAnnotationPresent(API.class) : isInternal(enclosing));
     }
 
     @Test

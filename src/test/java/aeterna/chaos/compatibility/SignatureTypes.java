@@ -1,31 +1,17 @@
 package aeterna.chaos.compatibility;
 
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reflection on signatures: the classes that they name, and the constructors that subclasses can call. */
+/** Reflection on signatures: the classes that they name. */
 final class SignatureTypes {
     private SignatureTypes() {}
-
-    static Class<?> raw(Type type) {
-        return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
-    }
-
-    /** A constructor that a subclass in another package can call. */
-    static Optional<Constructor<?>> superConstructor(Class<?> type) {
-        return Arrays.stream(type.getDeclaredConstructors())
-                .filter(constructor -> (constructor.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0)
-                .findFirst();
-    }
 
     static Stream<Class<?>> in(Executable member) {
         var result = member instanceof Method method ? new Type[] {method.getGenericReturnType()} : new Type[0];

@@ -73,9 +73,8 @@ final class PromiseTables {
     static List<Factory> factories() throws ReflectiveOperationException {
         var factories = new ArrayList<Factory>();
         for (var method : Promises.class.getMethods()) {
-            if (method.getReturnType() == Promise.class
-                    && !method.isAnnotationPresent(Deprecated.class)
-                    && !method.getName().startsWith("custom")) {
+            if (method.getReturnType() == Promise.class && !method.getName().startsWith("custom")) {
+
                 var api = method.getAnnotation(API.class);
                 var internal = api != null && api.status() == API.Status.INTERNAL;
                 for (var period : LatencyPeriod.values()) {

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** The harness itself is tested on the real stack: a planted defect must come out BROKEN, a fault that does nothing VOID. */
 @ChaosScenario
-@SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
 class PlantedDefectsIT {
     private Session session;
 

@@ -245,18 +245,6 @@ public class Api extends ReplicatedComponent
                 "api: replicas are at the autoscaler's minimum", () -> scaledUpTo("minReplicas", profile));
     }
 
-    /**
-     * The percentage, up to 100, by which the load must grow for the autoscaler to add a replica.
-     *
-     * @deprecated use {@code Reads.untilScaledOut}. This estimate is too low while a replica has no metrics
-     */
-    @Deprecated
-    public int loadMissingToScaleOut() {
-        return cluster.manifest("autoscaling/v2", "HorizontalPodAutoscaler", namespace, CONTROLLER)
-                .map(ScaleOutLoad::missingPercent)
-                .orElse(0);
-    }
-
     /** A release has its own limits, and may have no autoscaler. */
     private SteadyCheck.Look scaledUpTo(String limit, Profile profile) {
         if (!isUpstream()) {

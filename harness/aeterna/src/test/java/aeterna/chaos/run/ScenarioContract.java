@@ -18,7 +18,6 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.stack.Stack;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -84,7 +83,6 @@ abstract class ScenarioContract {
     void alsoRequire(Method experiment, History history) {}
 
     /** The first case of several. */
-    @SuppressWarnings("deprecation") // Programs of the first release ask for the stack by its earlier name.
     static void carryOut(Method experiment, StackWorld stack, Rig rig, Runner runner) throws Throwable {
         // As when it runs alone: a component that it does not declare is refused.
         var whole = stack.stack(rig.time);
@@ -92,13 +90,8 @@ abstract class ScenarioContract {
                 .ids()
                 .map(used -> stack.stack(rig.time, PartialStack.leftOut(used, whole.profile(), false)))
                 .orElse(whole);
-        var given = List.of(
-                present,
-                new Stack(present.settings()),
-                Targets.on(stack.world.testbed()),
-                stack.world.topology(),
-                rig.time,
-                runner);
+        var given = List.of(present, Targets.on(stack.world.testbed()), stack.world.topology(), rig.time, runner);
+
         var arguments = Arrays.stream(experiment.getParameterTypes())
                 .map(type -> given.stream()
                         .filter(type::isInstance)

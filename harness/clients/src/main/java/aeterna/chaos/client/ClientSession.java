@@ -10,15 +10,12 @@ import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
 
 /** The requests of one client. Each request blocks, and releases its connection before it returns. Thread-safe. */
-@SuppressWarnings("deprecation") // Session is its name in the first release.
 @API(status = STABLE)
-public interface ClientSession extends Session {
+public interface ClientSession extends AutoCloseable {
     /** Writes a new key, without retries. {@code within} is the timeout. */
-    @Override
     Reply write(String key, Duration within);
 
     /** Reads a value that always exists. {@code within} is the timeout. */
-    @Override
     Reply read(Duration within);
 
     /**

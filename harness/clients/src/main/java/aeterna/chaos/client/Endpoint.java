@@ -14,9 +14,8 @@ import org.apiguardian.api.API;
  * An address of the stack that clients read from and write to. {@code toString} returns its name in reports, such as {@code api}.
  * Implement it to test a protocol that the harness does not support. Implementations must be thread-safe.
  */
-@SuppressWarnings("deprecation") // Programs of the first release name it so.
 @API(status = STABLE)
-public interface Endpoint extends Entrance {
+public interface Endpoint {
     /**
      * A client from your own code, for {@code AckedWrites.to}. Both functions are called from many threads, and must not retry.
      * An exception or a failed assertion is a failed request.
@@ -55,7 +54,6 @@ public interface Endpoint extends Entrance {
      * @param connection whether each request opens a new connection or reuses one
      * @throws Exception if the storage cannot be prepared
      */
-    @Override
     ClientSession open(Op.Connection connection) throws Exception;
 
     /**

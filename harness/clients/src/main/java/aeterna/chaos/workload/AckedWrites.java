@@ -3,7 +3,6 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.Entrance;
 import aeterna.chaos.model.Op.Kind;
 import java.time.Duration;
 import org.apiguardian.api.API;
@@ -26,17 +25,5 @@ public final class AckedWrites {
     /** As {@link #through(Endpoint)}, with that request interval for each client. A shorter one measures outages more precisely. */
     public static Workload through(Endpoint endpoint, Duration spacing) {
         return to(endpoint).every(spacing);
-    }
-
-    /** @deprecated use the overload that takes an {@link Endpoint} */
-    @Deprecated
-    public static Workload through(Entrance entrance) {
-        return through(entrance.endpoint());
-    }
-
-    /** @deprecated use the overload that takes an {@link Endpoint} */
-    @Deprecated
-    public static Workload through(Entrance entrance, Duration spacing) {
-        return through(entrance.endpoint(), spacing);
     }
 }

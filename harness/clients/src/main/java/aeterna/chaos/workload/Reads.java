@@ -3,7 +3,6 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.Entrance;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Kind;
@@ -61,17 +60,6 @@ public final class Reads {
         return waves(endpoint, spacing, untouched, () -> ExperimentConditions.FULL_RATE);
     }
 
-    /**
-     * As {@link #rising(Endpoint, Duration, SteadyCheck)}, with a lower rate for the further clients.
-     *
-     * @param nextPercent the rate of a further client, from 0 to 100 % of that of {@code spacing}
-     * @deprecated use {@link #untilScaledOut}
-     */
-    @Deprecated
-    public static Workload rising(Endpoint endpoint, Duration spacing, SteadyCheck untouched, IntSupplier nextPercent) {
-        return waves(endpoint, spacing, untouched, nextPercent);
-    }
-
     private static Workload waves(Endpoint endpoint, Duration spacing, SteadyCheck untouched, IntSupplier nextPercent) {
         return new Rising(
                 wave -> wave == 1
@@ -90,23 +78,5 @@ public final class Reads {
         return from(endpoint)
                 .spaced(connection ->
                         connection == Connection.NEW ? spacing.multipliedBy(REUSED_FOR_ONE_NEW) : spacing);
-    }
-
-    /** @deprecated use the overload that takes an {@link Endpoint} */
-    @Deprecated
-    public static Workload through(Entrance entrance) {
-        return through(entrance.endpoint());
-    }
-
-    /** @deprecated use the overload that takes an {@link Endpoint} */
-    @Deprecated
-    public static Workload through(Entrance entrance, Duration spacing) {
-        return through(entrance.endpoint(), spacing);
-    }
-
-    /** @deprecated use the overload that takes an {@link Endpoint} */
-    @Deprecated
-    public static Workload rising(Entrance entrance, Duration spacing, SteadyCheck untouched) {
-        return rising(entrance.endpoint(), spacing, untouched);
     }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.Entrance;
 import aeterna.chaos.client.RestoredCopy;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Recorder;
@@ -70,12 +69,6 @@ public final class RestoredWrites {
                 return endpoint + " writes, restored";
             }
         };
-    }
-
-    /** @deprecated use the overload that takes an {@link Endpoint} */
-    @Deprecated
-    public static Workload through(Entrance entrance, Duration pointAfter, Function<Instant, RestoredCopy> restore) {
-        return through(entrance.endpoint(), pointAfter, restore);
     }
 
     /** A restore; it begins when its content is first asked for. */

@@ -26,14 +26,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public final class EveryFault {
     @TestFactory
     Stream<DynamicTest> isSeenAndUndone(Session session, RunRequest request) {
-        return tests(session, request.faultSelection(), request.trials().dryRun());
-    }
 
-    static Stream<DynamicTest> tests(Session session, FaultSelection selection, boolean dryRun) {
         var upgrade = session.testUpgrade().stream()
                 .map(series -> DynamicTest.dynamicTest(
                         UpgradePlan.NAME, () -> Verdicts.assertHeld(Runner.resultOf(series.decisive()))));
-        return session.stoppedByUpgrade() ? upgrade : Stream.concat(upgrade, faults(session, selection, dryRun));
+        return session.stoppedByUpgrade()
+                ? upgrade
+                : Stream.concat(
+                        upgrade,
+                        faults(
+                                session,
+                                request.faultSelection(),
+                                request.trials().dryRun()));
     }
 
     private static Stream<DynamicTest> faults(Session session, FaultSelection selection, boolean dryRun) {

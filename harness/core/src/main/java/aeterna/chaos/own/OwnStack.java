@@ -345,10 +345,4 @@ public final class OwnStack extends ComponentStack {
     private static Problem noReadyPod(String owner) {
         return new Problem("no pod of " + owner + " is Ready", "Check the pods with `./chaos status --stack FILE`.");
     }
-
-    /** @deprecated use {@link #clientHealthChecks} */
-    @Deprecated
-    public SteadyCheck[] demandedOfClients() {
-        return clientHealthChecks();
-    }
 }

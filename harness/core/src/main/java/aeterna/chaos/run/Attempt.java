@@ -58,8 +58,6 @@ import java.util.ServiceConfigurationError;
  * third.
  */
 final class Attempt {
-    /** The prefix of the VOID reason of a dry run. Released programs recognise it through {@link Runner#previewed}. */
-    static final String DRY_RUN = "dry run, nothing was touched: ";
 
     /** The health check interval. Each poll costs the host under test about 0.1 s of CPU time. */
     private static final Duration WATCH = Duration.ofSeconds(1);
@@ -176,8 +174,8 @@ final class Attempt {
         recorder.record(new Entry.Previewed(time.nanos(), hit));
         throw new InconclusiveException(
                 Reason.DRY_RUN,
-                DRY_RUN + "would " + experiment.fault() + ": pods " + hit.pods() + ", nodes " + hit.nodes() + ", zones "
-                        + hit.zones() + "; rollback: " + planned.undo());
+                "dry run, nothing was touched: would " + experiment.fault() + ": pods " + hit.pods() + ", nodes "
+                        + hit.nodes() + ", zones " + hit.zones() + "; rollback: " + planned.undo());
     }
 
     void healLeftovers() throws Exception {

@@ -10,7 +10,6 @@ import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.BlastRadiusLimit;
-import aeterna.chaos.model.Bound;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
@@ -223,12 +222,6 @@ public final class Experiment {
         });
     }
 
-    /** @deprecated use {@link #timeout(Duration)} */
-    @Deprecated
-    public Experiment patience(Duration limit) {
-        return timeout(limit);
-    }
-
     /**
      * Removes the fault after this time if the clients have not recovered. This shortens runs that are known to fail. By default, the
      * runner waits for the minimum fault duration plus the {@linkplain #timeout(Duration) timeout}.
@@ -272,12 +265,6 @@ public final class Experiment {
     /** Limits the blast radius; the default is {@link BlastRadiusLimit#USUAL}. A larger fault is refused before the injection. */
     public Experiment bound(BlastRadiusLimit limit) {
         return with(next -> next.blastRadiusLimit = limit);
-    }
-
-    /** @deprecated use {@link #bound(BlastRadiusLimit)} */
-    @Deprecated
-    public Experiment bound(Bound limit) {
-        return bound(limit.limit());
     }
 
     /** Returns this experiment, or throws an exception that names its missing or invalid part. */

@@ -156,11 +156,6 @@ public final class Runner {
                 testbed, time, journal, histories, runContext, progress, repetition, dry, change, stops, other);
     }
 
-    /** True if {@code because}, the reason of a {@link Result}, comes from a {@link #dry} run that resolved its targets. */
-    public static boolean previewed(String because) {
-        return because.startsWith(Attempt.DRY_RUN);
-    }
-
     /**
      * Runs an experiment, with all its trials. An error during an attempt makes it VOID and is reported in the result. In every case the
      * fault is removed, the clients are stopped and the history is saved.

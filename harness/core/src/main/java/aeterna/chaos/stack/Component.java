@@ -3,14 +3,12 @@ package aeterna.chaos.stack;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.Entrance;
 import java.util.List;
 import org.apiguardian.api.API;
 
 /** One deployed part of a stack, such as its database. The harness provides the implementations. Thread-safe. */
-@SuppressWarnings("deprecation") // Released programs call the inherited methods.
 @API(status = STABLE)
-public interface Component extends FirstReleaseComponent {
+public interface Component {
     /** The component id, such as {@code postgres}. */
     String id();
 
@@ -19,16 +17,4 @@ public interface Component extends FirstReleaseComponent {
 
     /** The endpoints that workloads can use. Steady checks require them to be reachable. */
     List<Endpoint> endpoints();
-
-    /** @deprecated use {@link #controllers} */
-    @Deprecated
-    default List<String> workloads() {
-        return controllers();
-    }
-
-    /** @deprecated use {@link #endpoints} */
-    @Deprecated
-    default List<Entrance> entrances() {
-        return List.copyOf(endpoints());
-    }
 }

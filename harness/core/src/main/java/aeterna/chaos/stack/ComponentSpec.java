@@ -48,8 +48,4 @@ public record ComponentSpec(
     public ComponentSpec deployedOnRequest() {
         return new ComponentSpec(id, images, instrument, nodePorts, needs, true, making);
     }
-
-    public ComponentSpec madeBy(Function<StackContext, ? extends Component> other) {
-        return new ComponentSpec(id, images, instrument, nodePorts, needs, onRequest, other);
-    }
 }

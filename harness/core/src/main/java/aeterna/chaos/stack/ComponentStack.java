@@ -17,7 +17,6 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.TestedRelease;
-import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.observe.RoleWatch;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -372,20 +371,7 @@ public class ComponentStack {
      *
      * @throws Problem listing the errors
      */
-    protected void requireAccepted() {
-        // Subclasses written for earlier releases override the old name.
-        demandAccepted();
-    }
-
-    /** @deprecated override {@link #requireAccepted} */
-    @Deprecated
-    protected void demandAccepted() {}
-
-    /** @deprecated a fault or client that needs access to the zones checks for it itself */
-    @Deprecated
-    protected final boolean seesZones() {
-        return settings.testbed().capabilities().contains(Capability.TRAFFIC);
-    }
+    protected void requireAccepted() {}
 
     /** The manifests to apply, in order. */
     protected List<String> texts() {
@@ -406,12 +392,5 @@ public class ComponentStack {
     @API(status = INTERNAL)
     public Set<String> clientServices() {
         return Set.of();
-    }
-
-    /** @deprecated use {@link #repair} */
-    @Deprecated
-    @API(status = INTERNAL)
-    public final List<String> help() {
-        return repair();
     }
 }

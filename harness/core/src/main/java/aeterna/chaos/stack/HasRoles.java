@@ -6,14 +6,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** A component whose pods have roles, such as primary and replica. */
-@SuppressWarnings("deprecation") // Overrides the defaults that components inherit.
-public interface HasRoles extends FirstReleaseComponent {
+public interface HasRoles {
     /** The current role of each pod by name. Pods without a role are omitted. */
-    @Override
     Map<String, String> roles();
 
     /** As {@link #roles}, split into parallel queries so that a hung pod does not delay the others. */
-    @Override
     default List<Callable<Map<String, String>>> rolesApart() {
         return List.of(this::roles);
     }

@@ -27,10 +27,4 @@ public interface NeedsRepair {
         }
         return done;
     }
-
-    /** @deprecated use {@link #repair} */
-    @Deprecated
-    default Optional<String> help() {
-        return repair();
-    }
 }

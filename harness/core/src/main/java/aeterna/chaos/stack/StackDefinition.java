@@ -9,10 +9,8 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -167,14 +165,5 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
                 .flatMap(ids -> Stream.of(ids.split(" ")))
                 .filter(id -> !id.isEmpty())
                 .collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** A copy with other factories for some components, by id. */
-    public StackDefinition with(Map<String, Function<StackContext, ? extends Component>> making) {
-        return new StackDefinition(
-                namespace,
-                components.stream()
-                        .map(component -> component.madeBy(making.getOrDefault(component.id(), component.making())))
-                        .toList());
     }
 }

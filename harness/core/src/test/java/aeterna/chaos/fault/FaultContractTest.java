@@ -1,7 +1,6 @@
 package aeterna.chaos.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
@@ -19,7 +18,6 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Observation.Extent;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Capability;
@@ -56,7 +54,6 @@ class FaultContractTest {
     }
 
     /** Experiments' own faults, and what no example of the catalogue shows: sides that are pods. */
-    @SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
     private static final List<Case> OTHERS = List.of(
             new Case("partition of pods", aims -> Partition.from(pods("aeterna/app-5"), aims.keeper())),
             new Case(
@@ -435,16 +432,6 @@ class FaultContractTest {
         assertThat(world.state()).isEqualTo(before);
     }
 
-    @Test
-    @SuppressWarnings("deprecation") // Released programs may name it.
-    void aClockThatCannotBeChangedIsNotApplicableAndSaysSo() {
-        assertThatThrownBy(() -> SkewClock.of(pods("aeterna/app-1"), Duration.ofMinutes(5))
-                        .prepare(world.testbed(), new Random(7)))
-                .isInstanceOf(Problem.class)
-                .hasMessageContaining("not applicable")
-                .hasMessageContaining("share the host's clock");
-    }
-
     @ParameterizedTest
     @MethodSource("everything")
     void everyFaultSaysWhatItIs(Case one) {
@@ -472,13 +459,13 @@ class FaultContractTest {
                 .filter(found -> !found.getSimpleName().isEmpty())
                 // It has no witness or rollback of its own. ScheduleTest covers it.
                 .filter(found -> !found.isAssignableTo(SteppedFault.class))
-                .filter(found -> !found.isAnnotatedWith(Deprecated.class))
                 .map(JavaClass::getSimpleName)
                 .collect(Collectors.toSet());
         var here = everything()
                 .map(one -> fault(one, world).getClass())
                 .filter(type -> type.getPackage().equals(Fault.class.getPackage()))
-                .filter(type -> !type.isAnnotationPresent(Deprecated.class))
+                // A planted fault of the tests.
+                .filter(type -> type != PowerOffWithStandbysBehind.class)
                 .map(Class::getSimpleName)
                 .collect(Collectors.toSet());
         assertThat(classes).hasSizeGreaterThan(15).isEqualTo(here);

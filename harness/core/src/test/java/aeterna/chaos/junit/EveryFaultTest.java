@@ -12,6 +12,7 @@ import aeterna.chaos.gate.SlowdownTolerance;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.results.Shard;
 import aeterna.chaos.plan.FaultSelection;
@@ -43,7 +44,6 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,13 +140,8 @@ class EveryFaultTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
-    void theReleasedTestClassRunsTheSameExperiments() {
-        var request = request(true, new ClusterRequest("staging", ""));
-        var session = open(request);
-        assertThat(new EveryLoss().thePromisesAreKept(session.ownStack(), session, request))
-                .extracting(DynamicTest::getDisplayName)
-                .containsExactly("kill-pod-gracefully[web]", "evict-node");
+    void aStackOfAnotherTypeIsRefused() {
+        var session = open(request(true, new ClusterRequest("staging", "")));
         assertThatThrownBy(() -> session.stack(OtherStack.class))
                 .isInstanceOf(Problem.class)
                 .hasMessageContainingAll("OtherStack", "shop");
@@ -332,7 +327,7 @@ class EveryFaultTest {
         @Test
         void passes(Session session, Runner runner) {
             var result = preview(session, runner);
-            assertThat(Runner.previewed(result.because())).isTrue();
+            assertThat(result.history().judged().reason()).isEqualTo(Reason.DRY_RUN);
             // .ci/run looks for this text.
             assertThatThrownBy(() -> Verdicts.assertHeld(result)).hasMessageStartingWith("VOID: Dry run");
         }

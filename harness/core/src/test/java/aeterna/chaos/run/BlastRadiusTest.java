@@ -10,6 +10,7 @@ import aeterna.chaos.fault.Targets;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Verdict;
 import java.nio.file.Path;
@@ -64,12 +65,14 @@ class BlastRadiusTest {
                 .contains("freeze zone-b")
                 .contains("[node-3, node-4]")
                 .contains("Thaw");
-        assertThat(Runner.previewed(result.because())).isTrue();
-        assertThat(Runner.previewed(rig.runner(world.testbed())
+        assertThat(result.history().judged().reason()).isEqualTo(Reason.DRY_RUN);
+        assertThat(rig.runner(world.testbed())
                         .dry()
                         .run(freezesAZone().bound(new BlastRadiusLimit(0, 0, 0)))
-                        .because()))
-                .isFalse();
+                        .history()
+                        .judged()
+                        .reason())
+                .isNotEqualTo(Reason.DRY_RUN);
         assertThat(world.state()).isEqualTo(before);
         assertThat(rig.journal.open("fake")).isEmpty();
         assertThat(rig.runner(world.testbed())

@@ -19,7 +19,6 @@ import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Capability;
-import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -53,16 +52,6 @@ public final class DrainNode extends TargetedFault implements HeldFault {
      */
     public static DrainNode of(Target target, Duration deadline) {
         return new DrainNode(target, deadline);
-    }
-
-    /**
-     * As {@link #of(Target, Duration)}.
-     *
-     * @deprecated the runner has a clock
-     */
-    @Deprecated
-    public static DrainNode of(Target target, Duration deadline, Timekeeper ignored) {
-        return of(target, deadline);
     }
 
     @Override

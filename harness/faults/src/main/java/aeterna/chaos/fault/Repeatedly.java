@@ -72,16 +72,6 @@ public final class Repeatedly implements OneShotFault {
         return oneOf(List.of(fault), times, every);
     }
 
-    /**
-     * As {@link #of(OneShotFault, int, Duration)}.
-     *
-     * @deprecated the runner has a clock
-     */
-    @Deprecated
-    public static Repeatedly of(OneShotFault fault, int times, Duration every, Timekeeper ignored) {
-        return of(fault, times, every);
-    }
-
     /** Injects a randomly chosen fault each time. The same seed gives the same sequence. */
     public static Repeatedly oneOf(List<OneShotFault> faults, int times, Duration every) {
         return new Repeatedly(faults, times, every, TurnOrder.RANDOM);
@@ -98,16 +88,6 @@ public final class Repeatedly implements OneShotFault {
     /** Injects each fault once, in the given order. */
     public static Repeatedly inOrder(List<OneShotFault> faults, Duration every) {
         return new Repeatedly(faults, faults.size(), every, TurnOrder.LISTED);
-    }
-
-    /**
-     * As {@link #oneOf(List, int, Duration)}.
-     *
-     * @deprecated the runner has a clock
-     */
-    @Deprecated
-    public static Repeatedly oneOf(List<OneShotFault> faults, int times, Duration every, Timekeeper ignored) {
-        return oneOf(faults, times, every);
     }
 
     @Override

@@ -10,7 +10,6 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Capability;
-import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -50,16 +49,6 @@ public final class Together implements HeldFault {
      */
     public static Together inSequence(Duration between, Fault... faults) {
         return new Together(List.of(faults), between);
-    }
-
-    /**
-     * As {@link #inSequence(Duration, Fault...)}.
-     *
-     * @deprecated the runner has a clock
-     */
-    @Deprecated
-    public static Together inSequence(Duration between, Timekeeper ignored, Fault... faults) {
-        return inSequence(between, faults);
     }
 
     @Override

@@ -118,7 +118,6 @@ class KillPodTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
     void nothingIsSeenOfAFaultThatDoesNothing() throws Exception {
         var preparedFault = aim(NoFault.on(pod("aeterna/api-1")));
 

@@ -333,40 +333,4 @@ public final class Promises {
     public static Promise customInvariant(String id, String text, Function<HistoryView, Assessment> checker) {
         return new CustomPromise(id, text, true, checker);
     }
-
-    /** @deprecated use {@link #rescheduledWithin} */
-    @Deprecated
-    public static Promise wholeElsewhereWithin(Duration limit, List<String> workloads) {
-        return rescheduledWithin(limit, workloads);
-    }
-
-    /** @deprecated use {@link #onlyTheseStayPending} */
-    @Deprecated
-    public static Promise exactlyTheseWait(List<String> bound, List<String> free) {
-        return onlyTheseStayPending(bound, free);
-    }
-
-    /** @deprecated use {@link #noCollateralRestarts} */
-    @Deprecated
-    public static Promise nobodyElseRestarts() {
-        return noCollateralRestarts();
-    }
-
-    /** @deprecated use {@link #noCollateralRestartsExcept} */
-    @Deprecated
-    public static Promise nobodyElseRestartsBut(String... workloads) {
-        return noCollateralRestartsExcept(workloads);
-    }
-
-    /** @deprecated use {@link #policyEnforced} */
-    @Deprecated
-    public static Promise neverLetIn() {
-        return policyEnforced();
-    }
-
-    /** @deprecated use {@link #onlyTheseAlerts} */
-    @Deprecated
-    public static Promise noAlertBut(String... names) {
-        return onlyTheseAlerts(names);
-    }
 }

@@ -17,9 +17,8 @@ import org.apiguardian.api.API;
  * @param nodes node names
  * @param zones zone names
  */
-@SuppressWarnings("deprecation") // Keeps a name of the first release.
 @API(status = STABLE)
-public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, SortedSet<String> zones) implements Hit {
+public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, SortedSet<String> zones) {
     public BlastRadius {
         pods = Collections.unmodifiableSortedSet(new TreeSet<>(pods));
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));

@@ -297,12 +297,6 @@ public record Finding(
         return changed(copy -> copy.transactionProof = Optional.of(transactions));
     }
 
-    /** @deprecated use {@link #withVerdict} */
-    @Deprecated
-    public Finding but(Verdict newVerdict, String more) {
-        return withVerdict(newVerdict, more);
-    }
-
     private Finding changed(Consumer<FindingCopy> change) {
         var copy = new FindingCopy();
         change.accept(copy);

@@ -225,10 +225,4 @@ public record History(List<Entry> entries) {
     private OptionalLong timestampOf(Class<? extends Entry> kind) {
         return first(kind).map(Entry::at).map(OptionalLong::of).orElseGet(OptionalLong::empty);
     }
-
-    /** @deprecated use {@link #externalClients} */
-    @Deprecated
-    public List<Client> users() {
-        return externalClients();
-    }
 }

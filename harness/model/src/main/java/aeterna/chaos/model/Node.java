@@ -15,17 +15,15 @@ import org.apiguardian.api.API;
  * @param labels Kubernetes labels it registers with, the zone's among them
  * @param taints Kubernetes taints it registers with, as {@code key=value:Effect}
  */
-@SuppressWarnings("deprecation") // Keeps a name of the first release.
 @API(status = STABLE)
-public record Node(String name, NodeRole role, Map<String, String> labels, List<String> taints)
-        implements FirstReleaseNode {
+public record Node(String name, NodeRole role, Map<String, String> labels, List<String> taints) {
     public Node {
         labels = Map.copyOf(labels);
         taints = List.copyOf(taints);
     }
 
     /** What a machine is for. */
-    public enum NodeRole implements FirstReleaseNode.Role {
+    public enum NodeRole {
         /** Runs the API server and stands in for the load balancer. It is in no zone, and node faults never target it. */
         CONTROL_PLANE,
         /** Runs the stack. Faults may target it. */

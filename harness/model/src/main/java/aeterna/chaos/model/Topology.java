@@ -137,11 +137,4 @@ public record Topology(
                         "there is no node '" + nodeName + "' in the topology " + name,
                         "Use one of: " + nodes.stream().map(Node::name).collect(Collectors.joining(", ")) + "."));
     }
-
-    /** @deprecated use {@link #canReplace} */
-    @Deprecated
-    @API(status = INTERNAL)
-    public boolean standsFor(Topology other) {
-        return canReplace(other);
-    }
 }

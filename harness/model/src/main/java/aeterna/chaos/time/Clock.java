@@ -19,10 +19,4 @@ public interface Clock {
     default Duration since(long nanos) {
         return Duration.ofNanos(nanos() - nanos);
     }
-
-    /** @deprecated use {@link Timekeeper#system()} */
-    @Deprecated
-    static Clock system() {
-        return Timekeeper.system();
-    }
 }

@@ -149,11 +149,4 @@ public interface Timekeeper extends Clock {
     static Timekeeper system() {
         return new SystemTime();
     }
-
-    /** @deprecated use {@link #poll} */
-    @Deprecated
-    default <T> Repeating ask(
-            Duration interval, Duration limit, Callable<T> query, Consumer<T> onResult, Unanswered onFailure) {
-        return poll(interval, limit, query, onResult, onFailure);
-    }
 }

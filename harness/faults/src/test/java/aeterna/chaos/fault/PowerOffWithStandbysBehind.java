@@ -30,10 +30,7 @@ import java.util.stream.Collectors;
 /**
  * Isolates the standbys' nodes, powers off the primary's node after a delay, and reconnects the standbys. Asynchronous
  * replication loses the writes that were acknowledged during the delay.
- *
- * @deprecated it only tests the harness; use {@link PowerOffNode} or {@link IsolateNode}
  */
-@Deprecated
 public final class PowerOffWithStandbysBehind implements HeldFault {
     private final Target primary;
     private final Target standbys;

@@ -14,12 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/**
- * Claims to kill a pod and does nothing, so an experiment with it is VOID.
- *
- * @deprecated it only tests the harness
- */
-@Deprecated
+/** Claims to kill a pod and does nothing, so an experiment with it is VOID. */
 public final class NoFault implements OneShotFault {
     private final Target target;
 

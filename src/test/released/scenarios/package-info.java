@@ -1,2 +1,0 @@
-/** The catalogue: one class per hypothesis about the stack. Newcomers read this first. */
-package aeterna.chaos.scenarios;
