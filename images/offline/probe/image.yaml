@@ -6,7 +6,7 @@ harness:
   packages: [client, extension, format, model, probe, time, workload, yaml]
   libraries: [awaitility, commons-lang3, commons-pool2, gson, hamcrest, jackson-annotations, jackson-core, jackson-databind, jedis, json,
               kotlin-stdlib, okhttp-jvm, okio-jvm, postgresql, redis-authx-core, slf4j-api, snakeyaml-engine, json-path, json-smart,
-              accessors-smart]
+              accessors-smart, commons-text, bcpkix-jdk18on, bcprov-jdk18on, bcutil-jdk18on]
   # Left out in a project that does not depend on aeterna-chaos-drivers.
   drivers:
     anchor: aeterna.chaos.driver.DraftLogin

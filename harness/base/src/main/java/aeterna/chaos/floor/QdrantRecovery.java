@@ -3,9 +3,9 @@ package aeterna.chaos.floor;
 import aeterna.chaos.manifest.ContainerVariable;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.PodController;
-import aeterna.chaos.manifest.TimerText;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Stage;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
         return new QdrantRecovery(
                 pods,
                 variable(workload, TICK)
-                        .flatMap(text -> TimerText.read(text, Duration.ofMillis(1)))
+                        .flatMap(text -> DurationText.timer(text, Duration.ofMillis(1)))
                         .orElse(Duration.ofMillis(100)));
     }
 

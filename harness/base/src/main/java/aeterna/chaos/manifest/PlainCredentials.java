@@ -9,8 +9,6 @@ import java.util.stream.Stream;
 
 /** Reads the credentials that a workload has in plain text, so that a stack file can refer to them. */
 public final class PlainCredentials {
-    /** The kinds of the workloads that a stack file can name. */
-    public static final String KINDS = "Deployment|StatefulSet|DaemonSet";
 
     /** The password of Redis or RabbitMQ in an argument or a file, unless it is a reference. */
     private static final Pattern SETTING = Pattern.compile(

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,34 +19,23 @@ public final class Selector {
 
     private static final Pattern ROLE = Pattern.compile("(?i)role|active|leader|master|primary");
 
-    private final List<Requirement> requirements;
+    /** Kubernetes rejects any other operator in an expression. */
+    private static final Set<String> OPERATORS = Set.of("In", "NotIn", "Exists", "DoesNotExist");
 
-    private Selector(List<Requirement> requirements) {
+    private final List<LabelRequirement> requirements;
+
+    private Selector(List<LabelRequirement> requirements) {
         this.requirements = requirements;
     }
 
-    /** One label or expression; the operator of a plain label is {@code =}. */
-    private record Requirement(String key, String operator, List<String> values) {
-        boolean listsValues() {
-            return operator.equals("=") || operator.equals("In");
-        }
+    private static boolean listsValues(LabelRequirement label) {
+        return label.operator().equals("=") || label.operator().equals("In");
+    }
 
-        boolean matches(Map<String, String> labels) {
-            var value = labels.get(key);
-            return switch (operator) {
-                case "=", "In" -> value != null && (values.contains(value) || value.equals(ANY));
-                case "NotIn" -> value == null || !values.contains(value);
-                case "Exists" -> value != null;
-                default -> value == null;
-            };
-        }
-
-        @Override
-        public String toString() {
-            return operator.equals("=")
-                    ? key + "=" + values.get(0)
-                    : key + " " + operator + (values.isEmpty() ? "" : " " + values);
-        }
+    private static String text(LabelRequirement label) {
+        return label.operator().equals("=")
+                ? label.key() + "=" + label.values().get(0)
+                : label.key() + " " + label.operator() + (label.values().isEmpty() ? "" : " " + label.values());
     }
 
     /** The pod selector of an object; empty if it has none. */
@@ -63,13 +53,10 @@ public final class Selector {
     /** Reads {@code matchLabels} and {@code matchExpressions}. A selector without either matches everything. */
     public static Selector of(Yaml selector) {
         var expressions = selector.listAt("matchExpressions").stream()
-                .map(expression -> new Requirement(
-                        expression.textAt("key").orElse(""),
-                        expression
-                                .textAt("operator")
-                                .filter(operator -> !operator.equals("="))
-                                .orElse(""),
-                        expression.textListAt("values")));
+                .map(LabelRequirement::of)
+                .map(label -> OPERATORS.contains(label.operator())
+                        ? label
+                        : new LabelRequirement(label.key(), "", label.values()));
         return new Selector(Stream.concat(ofLabels(selector.textsAt("matchLabels")).requirements.stream(), expressions)
                 .toList());
     }
@@ -77,7 +64,7 @@ public final class Selector {
     /** Reads the plain labels of a Service's selector. */
     public static Selector ofLabels(Map<String, String> labels) {
         return new Selector(labels.entrySet().stream()
-                .map(label -> new Requirement(label.getKey(), "=", List.of(label.getValue())))
+                .map(label -> new LabelRequirement(label.getKey(), "=", List.of(label.getValue())))
                 .toList());
     }
 
@@ -85,19 +72,21 @@ public final class Selector {
     public Map<String, List<String>> values() {
         var values = new LinkedHashMap<String, List<String>>();
         requirements.stream()
-                .filter(Requirement::listsValues)
+                .filter(Selector::listsValues)
                 .forEach(label -> values.putIfAbsent(label.key(), label.values()));
         return values;
     }
 
     /** All labels that the selector tests. */
     public List<String> keys() {
-        return requirements.stream().map(Requirement::key).toList();
+        return requirements.stream().map(LabelRequirement::key).toList();
     }
 
     /** Whether an object with these labels matches. */
     public boolean matches(Map<String, String> labels) {
-        return requirements.stream().allMatch(requirement -> requirement.matches(labels));
+        return requirements.stream()
+                .allMatch(
+                        label -> label.matches(labels) || (listsValues(label) && ANY.equals(labels.get(label.key()))));
     }
 
     /** Whether the result depends on a label that is set at run time, so that only some pods of the workload match. */
@@ -132,6 +121,6 @@ public final class Selector {
 
     @Override
     public String toString() {
-        return requirements.stream().map(Requirement::toString).collect(Collectors.joining(","));
+        return requirements.stream().map(Selector::text).collect(Collectors.joining(","));
     }
 }

@@ -1,5 +1,6 @@
 package aeterna.chaos.process;
 
+import aeterna.chaos.format.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
 import java.io.BufferedReader;
@@ -27,8 +28,6 @@ import java.util.stream.Stream;
 public final class SystemPrograms implements Programs {
     /** The grace period between SIGTERM and SIGKILL. */
     private static final Duration GRACE = Duration.ofSeconds(3);
-
-    private static final int ERROR_LINES = 5;
 
     /**
      * Runs its arguments in a process group of their own, and kills that group when the standard input ends. Only this process has the
@@ -90,13 +89,10 @@ public final class SystemPrograms implements Programs {
             exitCode = await(process, invocation);
         } catch (Problem unfinished) {
             join(errReader);
-            var lines = err.toString().strip().lines().toList();
-            var last = lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size());
-            throw last.isEmpty()
+            var last = LastLines.of(err.toString().strip());
+            throw last.lines().isEmpty()
                     ? unfinished
-                    : new Problem(
-                            unfinished.getMessage() + ". Its last output:\n  " + String.join("\n  ", last),
-                            unfinished.remedy());
+                    : new Problem(unfinished.getMessage() + last.suffix(), unfinished.remedy());
         }
         join(outReader);
         join(errReader);

@@ -1,5 +1,6 @@
 package aeterna.chaos.bench;
 
+import aeterna.chaos.model.Quantile;
 import java.util.List;
 
 /** How far measurements were off, in milliseconds: their absolute errors in ascending order. */
@@ -19,7 +20,7 @@ record Errors(List<Double> sorted) {
      * @param percent more than 0, at most 100
      */
     double percentile(int percent) {
-        return sorted.get((sorted.size() * percent + 99) / 100 - 1);
+        return Quantile.LOWER.of(sorted, percent / 100.0);
     }
 
     double max() {

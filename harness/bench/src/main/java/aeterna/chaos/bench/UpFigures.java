@@ -1,5 +1,6 @@
 package aeterna.chaos.bench;
 
+import aeterna.chaos.model.Quantile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -59,7 +60,6 @@ final class UpFigures {
 
     static double median(List<Double> values) {
         var sorted = values.stream().sorted().toList();
-        int half = sorted.size() / 2;
-        return sorted.size() % 2 == 1 ? sorted.get(half) : (sorted.get(half - 1) + sorted.get(half)) / 2;
+        return (Quantile.LOWER.of(sorted, 0.5) + Quantile.UPPER.of(sorted, 0.5)) / 2;
     }
 }

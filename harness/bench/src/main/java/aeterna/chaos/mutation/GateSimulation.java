@@ -8,6 +8,7 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
@@ -69,7 +70,7 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
 
         /** The duration that this share of the runs did not exceed. */
         public Duration duration(double share) {
-            return durations.get((int) Math.ceil(share * durations.size()) - 1);
+            return Quantile.LOWER.of(durations, share);
         }
     }
 

@@ -179,7 +179,7 @@ final class ExploreCommand implements Callable<Integer> {
         }
         var limits = new SearchLimits(
                 time == null ? Duration.ZERO : DurationText.parse(time),
-                shrinkFor.matches("0(ms|s|m|h)?") ? Duration.ZERO : DurationText.parse(shrinkFor),
+                DurationText.parseOrZero(shrinkFor),
                 replays,
                 maxFindings == null ? OptionalInt.empty() : OptionalInt.of(maxFindings));
         var scope = new SearchScope(

@@ -5,6 +5,7 @@ import aeterna.chaos.manifest.ConfigReference;
 import aeterna.chaos.manifest.PlainCredentials;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,7 +90,7 @@ final class DraftEnvironment {
 
     private void readPod(PodController workload) {
         var pod = workload.pod();
-        if (manifests.offersPlainCredentials() && workload.kind().matches(PlainCredentials.KINDS)) {
+        if (manifests.offersPlainCredentials() && WorkloadKinds.ALL.contains(workload.kind())) {
             PlainCredentials.of(workload.object(), name -> manifests.data("ConfigMap", name))
                     .forEach((name, text) -> plain.add(new Variable(
                             Optional.empty(), Optional.empty(), Optional.of(workload.id()), name, Optional.of(text))));

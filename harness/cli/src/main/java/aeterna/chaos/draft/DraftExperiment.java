@@ -3,6 +3,7 @@ package aeterna.chaos.draft;
 import aeterna.chaos.custom.plan.ExperimentTime;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.JudgeSettings;
+import aeterna.chaos.time.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ record DraftExperiment(
         }
 
         String mapping() {
-            return "{" + promise + ": " + text(time) + (strict ? ", errorRate: 1%}" : "}");
+            return "{" + promise + ": " + DurationText.written(time) + (strict ? ", errorRate: 1%}" : "}");
         }
     }
 
@@ -77,11 +78,6 @@ record DraftExperiment(
 
     private String fault() {
         return "{" + event.fault() + ": {" + keys + "}"
-                + (hold.kind() == Hold.Kind.FIXED ? ", duration: " + text(hold.minimum()) : "") + "}";
-    }
-
-    static String text(Duration time) {
-        var seconds = time.toSeconds();
-        return seconds > 60 && seconds % 60 == 0 ? time.toMinutes() + "m" : seconds + "s";
+                + (hold.kind() == Hold.Kind.FIXED ? ", duration: " + DurationText.written(hold.minimum()) : "") + "}";
     }
 }

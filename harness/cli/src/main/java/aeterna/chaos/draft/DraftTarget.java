@@ -1,12 +1,12 @@
 package aeterna.chaos.draft;
 
-import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ record DraftTarget(
     private static List<DraftTarget> behind(DraftService service, String namespace) {
         var elsewhere = Optional.of(service.manifests().namespace()).filter(home -> !home.equals(namespace));
         var workloads = service.pods().stream()
-                .filter(pods -> ObjectId.WORKLOAD_KINDS.contains(pods.kind()) && !pods.isStopped())
+                .filter(pods -> WorkloadKinds.ALL.contains(pods.kind()) && !pods.isStopped())
                 .map(PodController::object)
                 .toList();
         if (workloads.isEmpty() || service.selectsOnePod()) {
@@ -102,8 +102,8 @@ record DraftTarget(
         var elsewhere = object.textAt("metadata", "namespace").filter(home -> !home.equals(namespace));
         return Optional.of(new DraftTarget(
                         name, TargetRole.WORKLOAD, name, elsewhere, Optional.of(object), Optional.empty()))
-                .filter(any -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object))
-                        || DataOwners.hasOperatorPods(object));
+                .filter(any ->
+                        WorkloadKinds.ALL.contains(KubeObjects.kind(object)) || DataOwners.hasOperatorPods(object));
     }
 
     /** The target, as the inside of a flow mapping. */
@@ -137,7 +137,7 @@ record DraftTarget(
     }
 
     boolean canRollOut() {
-        return owner.filter(object -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object)))
+        return owner.filter(object -> WorkloadKinds.ALL.contains(KubeObjects.kind(object)))
                 .filter(PodTemplates::replacesItsPods)
                 .isPresent();
     }

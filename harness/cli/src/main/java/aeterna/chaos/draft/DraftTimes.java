@@ -1,5 +1,6 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.time.DurationText;
 import java.time.Duration;
 import java.util.List;
 
@@ -11,7 +12,7 @@ import java.util.List;
 record DraftTimes(List<DraftTarget> targets, Duration limit) {
 
     String recoveryTime() {
-        return DraftExperiment.text(limit);
+        return DurationText.written(limit);
     }
 
     /** It counts from the fault's removal, so only the pods' start matters. */

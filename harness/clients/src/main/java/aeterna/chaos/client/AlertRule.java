@@ -1,6 +1,6 @@
 package aeterna.chaos.client;
 
-import aeterna.chaos.manifest.PromQl;
+import aeterna.chaos.format.PromQl;
 import java.util.SortedSet;
 
 /**

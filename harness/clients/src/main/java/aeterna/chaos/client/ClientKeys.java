@@ -4,6 +4,7 @@ import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class ClientKeys {
     public static final Key<String> CREDENTIALS_FROM = Key.optional(
             "credentialsFrom",
             unquoted(
-                    "(Deployment|StatefulSet|DaemonSet)/[a-z0-9][a-z0-9.-]*",
+                    "(" + String.join("|", WorkloadKinds.ALL) + ")/[a-z0-9][a-z0-9.-]*",
                     "a workload",
                     "Name a Deployment, StatefulSet or DaemonSet in the stack's namespace, such as StatefulSet/db."),
             "The workload with the credentials in plain text, as `KIND/NAME`, instead of `secret`."

@@ -1,7 +1,8 @@
 package aeterna.chaos.client;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.StringReader;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -10,19 +11,18 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
 
 /** Reads the PEM text of a TLS Secret. Its {@link IllegalArgumentException}s never quote that text. */
 final class Pem {
     private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]*)-----END");
-    private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC )?PRIVATE KEY-----([^-]*)-----END");
 
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTET_STRING = 0x04;
-    private static final int INTEGER = 0x02;
+    private static final String ENCRYPTED = "ENCRYPTED";
 
     private Pem() {}
 
@@ -46,45 +46,23 @@ final class Pem {
 
     /** Reads PKCS #8, and also PKCS #1 and SEC 1, which cert-manager writes and Java cannot read. */
     static PrivateKey privateKey(String text, PublicKey certified) {
-        var block = KEY.matcher(text);
-        if (!block.find()) {
-            throw new IllegalArgumentException(
-                    text.contains("ENCRYPTED")
-                            ? "the private key is encrypted"
-                            : "the private key is not in PEM format");
+        try (var parser = new PEMParser(new StringReader(text))) {
+            for (Object block; (block = parser.readObject()) != null; ) {
+                var key = block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block;
+                if (key instanceof PrivateKeyInfo pkcs8) {
+                    return KeyFactory.getInstance(certified.getAlgorithm())
+                            .generatePrivate(new PKCS8EncodedKeySpec(pkcs8.getEncoded()));
+                }
+            }
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException | IllegalStateException malformed) {
+            if (!text.contains(ENCRYPTED)) {
+                throw new IllegalArgumentException(
+                        "the private key is not a valid " + certified.getAlgorithm()
+                                + " key, as its certificate requires",
+                        malformed);
+            }
         }
-        try {
-            var key = Base64.getMimeDecoder().decode(block.group(2));
-            var pkcs8 = block.group(1) == null
-                    ? key
-                    : der(SEQUENCE, der(INTEGER, new byte[1]), algorithm(certified), der(OCTET_STRING, key));
-            return KeyFactory.getInstance(certified.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
-        } catch (GeneralSecurityException | IllegalArgumentException malformed) {
-            throw new IllegalArgumentException(
-                    "the private key is not a valid " + certified.getAlgorithm() + " key, as its certificate requires",
-                    malformed);
-        }
-    }
-
-    /** The AlgorithmIdentifier with which a public key begins. A PKCS #8 key has the same one. */
-    private static byte[] algorithm(PublicKey key) {
-        var encoded = key.getEncoded();
-        var start = 2 + (encoded[1] < 0 ? encoded[1] & 0x7F : 0);
-        return Arrays.copyOfRange(encoded, start, start + 2 + encoded[start + 1]);
-    }
-
-    private static byte[] der(int tag, byte[]... parts) {
-        var length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        var value = new ByteArrayOutputStream();
-        value.write(tag);
-        if (length > 0xFF) {
-            value.write(0x82);
-            value.write(length >> 8);
-        } else if (length > 0x7F) {
-            value.write(0x81);
-        }
-        value.write(length);
-        Arrays.stream(parts).forEach(value::writeBytes);
-        return value.toByteArray();
+        throw new IllegalArgumentException(
+                text.contains(ENCRYPTED) ? "the private key is encrypted" : "the private key is not in PEM format");
     }
 }

@@ -1,7 +1,6 @@
 package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.EffectiveNodeTimers;
-import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fault.Fault;
@@ -18,6 +17,7 @@ import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.run.Experiment;
@@ -149,7 +149,7 @@ public record DeclaredExperiments(
     /** Refuses the experiments that cannot run on what the manifests deploy. */
     public void checkAgainst(CustomManifests manifests, String namespace, Topology topology) {
         var known = manifests.objects().stream()
-                .filter(object -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object)))
+                .filter(object -> WorkloadKinds.ALL.contains(KubeObjects.kind(object)))
                 .map(KubeObjects::name)
                 .toList();
         var errors = new ValidationErrors();

@@ -1,6 +1,5 @@
 package aeterna.chaos.plan;
 
-import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.SetupCommand;
 import aeterna.chaos.fault.catalog.FaultCatalog;
@@ -14,6 +13,7 @@ import aeterna.chaos.manifest.ManifestModel;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.Selector;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.stackfile.ExperimentSpec;
 import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.yaml.ValidationErrors;
@@ -176,7 +176,7 @@ record ManifestTargets(
         var model = model(target);
         if (target.role() == TargetRole.WORKLOAD) {
             return model.podControllersNamed(target.name(), "")
-                    .filter(pods -> ObjectId.WORKLOAD_KINDS.contains(pods.kind()) && model.isDeclared(pods.object()))
+                    .filter(pods -> WorkloadKinds.ALL.contains(pods.kind()) && model.isDeclared(pods.object()))
                     .toList();
         }
         if (manifests.haveOperators()) {

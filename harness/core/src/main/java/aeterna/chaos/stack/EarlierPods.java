@@ -1,8 +1,8 @@
 package aeterna.chaos.stack;
 
 import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.model.WorkloadKinds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ final class EarlierPods {
         var pod = obstacle.pod().status();
         if (!existed(pod)
                 || obstacle.retrying()
-                || !ObjectId.WORKLOAD_KINDS.contains(pod.controllerKind())
+                || !WorkloadKinds.ALL.contains(pod.controllerKind())
                 || replaced.contains(pod.id())) {
             return false;
         }

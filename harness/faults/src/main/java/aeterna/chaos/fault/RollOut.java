@@ -3,7 +3,6 @@ package aeterna.chaos.fault;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -13,6 +12,7 @@ import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class RollOut extends TargetedFault implements OneShotFault {
 
     /** Gives the workload of that pod a new revision. */
     static PreparedFault restartOf(PodStatus one, Testbed testbed) {
-        if (!ObjectId.WORKLOAD_KINDS.contains(one.controllerKind())) {
+        if (!WorkloadKinds.ALL.contains(one.controllerKind())) {
             throw new Problem(
                     one.id() + " does not belong to a Deployment, StatefulSet or DaemonSet",
                     "Target the pods of a Deployment, StatefulSet or DaemonSet.");

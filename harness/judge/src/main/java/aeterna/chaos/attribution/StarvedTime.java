@@ -2,6 +2,7 @@ package aeterna.chaos.attribution;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,12 +32,8 @@ public final class StarvedTime {
 
     private StarvedTime(Collection<Interval> intervals) {
         this.intervals = new IntervalIndex<>(intervals, Interval::began, Interval::ended);
-        usual = intervals.stream()
-                .map(Interval::missing)
-                .sorted()
-                .skip(intervals.size() / 2)
-                .findFirst()
-                .orElse(Duration.ZERO);
+        var waits = intervals.stream().map(Interval::missing).sorted().toList();
+        usual = waits.isEmpty() ? Duration.ZERO : Quantile.UPPER.of(waits, 0.5);
     }
 
     /** An interval and the CPU wait in it, which is capped at its length. */

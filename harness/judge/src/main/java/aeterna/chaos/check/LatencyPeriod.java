@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Quantile;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -42,8 +43,6 @@ public enum LatencyPeriod {
 
     /** The nearest-rank percentile; zero without any latency. */
     static Duration percentile(LongStream nanos, double percentile) {
-        var sorted = nanos.sorted().toArray();
-        var rank = (int) Math.ceil(percentile * sorted.length / 100 - 1e-9);
-        return sorted.length == 0 ? Duration.ZERO : Duration.ofNanos(sorted[Math.max(0, rank - 1)]);
+        return Duration.ofNanos(Quantile.LOWER.of(nanos.sorted().toArray(), percentile / 100));
     }
 }

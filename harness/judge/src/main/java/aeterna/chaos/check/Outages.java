@@ -8,6 +8,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Quantile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,9 +90,9 @@ public final class Outages {
                 .sorted()
                 .toArray();
         answers = ops.stream().filter(Op::ok).mapToLong(Op::ended).sorted().toArray();
-        this.promptLimit = Math.max(client.spacing().toNanos(), 4 * quantile(latencies, 0.5));
+        this.promptLimit = Math.max(client.spacing().toNanos(), 4 * Quantile.UPPER.of(latencies, 0.5));
         // A request that takes longer than nearly all in the baseline shows an outage long before its deadline.
-        this.usual = latencies.length == 0 ? promptLimit : Math.min(promptLimit, quantile(latencies, 0.99));
+        this.usual = latencies.length == 0 ? promptLimit : Math.min(promptLimit, Quantile.UPPER.of(latencies, 0.99));
         evidence = new RequestEvidence[ops.size()];
         bad = new boolean[ops.size()];
         classify();
@@ -438,9 +439,5 @@ public final class Outages {
                 .mapToLong(op -> op.ended() - op.sent())
                 .sorted()
                 .toArray();
-    }
-
-    private static long quantile(long[] sorted, double share) {
-        return sorted.length == 0 ? 0 : sorted[(int) Math.min(sorted.length - 1L, (long) (share * sorted.length))];
     }
 }

@@ -3,6 +3,7 @@ package aeterna.chaos.check;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.HashSet;
@@ -154,7 +155,7 @@ final class PromiseKeys {
         limits.map().forEach((client, limit) -> {
             context.readInstances(limits.key(client));
             context.add(Promises.staleReadsAtMost(
-                    client, limit.text().matches("0 ?(ms|s)?") ? Duration.ZERO : duration(limit)));
+                    client, ValueType.text().map(DurationText::parseOrZero).read(limit)));
         });
     }
 

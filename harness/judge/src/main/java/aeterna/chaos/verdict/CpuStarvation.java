@@ -9,6 +9,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
@@ -99,11 +100,11 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         }
         var cpus = loads.get(0).cpus();
         var unmet = loads.stream()
-                .mapToDouble(RunEvent.HostLoad::demand)
+                .map(RunEvent.HostLoad::demand)
                 .filter(demand -> demand > cpus)
                 .sorted()
-                .toArray();
-        var needed = unmet.length == 0 ? cpus + 1 : (int) Math.ceil(unmet[(int) (DEMAND_QUANTILE * unmet.length)]);
+                .toList();
+        var needed = unmet.isEmpty() ? cpus + 1 : (int) Math.ceil(Quantile.UPPER.of(unmet, DEMAND_QUANTILE));
         return Optional.of("about " + needed + " CPUs would be enough, and the host has " + cpus);
     }
 

@@ -5,6 +5,7 @@ import aeterna.chaos.check.Outages;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.RunEvent.ShortageResponse;
 import java.time.Duration;
@@ -120,7 +121,8 @@ public final class SpareCpu {
     }
 
     private static double median(List<RunEvent.HostLoad> loads, ToDoubleFunction<RunEvent.HostLoad> value) {
-        return loads.stream().mapToDouble(value).sorted().toArray()[loads.size() / 2];
+        return Quantile.UPPER.of(
+                loads.stream().map(value::applyAsDouble).sorted().toList(), 0.5);
     }
 
     /** The outage in which the host was saturated for longest; empty if it was in none. */

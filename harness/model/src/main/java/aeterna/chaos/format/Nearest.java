@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.text.similarity.DamerauLevenshteinDistance;
 
 /** Finds the names that a mistyped one may stand for. */
 public final class Nearest {
@@ -68,24 +69,6 @@ public final class Nearest {
         if (word.length() >= SHORTEST_PART && name.contains(word)) {
             return 2;
         }
-        int[][] steps = new int[word.length() + 1][name.length() + 1];
-        for (int i = 0; i <= word.length(); i++) {
-            for (int j = 0; j <= name.length(); j++) {
-                if (i == 0 || j == 0) {
-                    steps[i][j] = i + j;
-                    continue;
-                }
-                int replaced = steps[i - 1][j - 1] + (word.charAt(i - 1) == name.charAt(j - 1) ? 0 : 1);
-                int best = Math.min(replaced, 1 + Math.min(steps[i - 1][j], steps[i][j - 1]));
-                if (i > 1
-                        && j > 1
-                        && word.charAt(i - 1) == name.charAt(j - 2)
-                        && word.charAt(i - 2) == name.charAt(j - 1)) {
-                    best = Math.min(best, steps[i - 2][j - 2] + 1);
-                }
-                steps[i][j] = best;
-            }
-        }
-        return steps[word.length()][name.length()];
+        return new DamerauLevenshteinDistance().apply(word, name);
     }
 }

@@ -3,19 +3,57 @@ package aeterna.chaos.time;
 import aeterna.chaos.model.Problem;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Formats and parses durations: {@code 0.4 s}, {@code 47 s}, {@code 5 min 12 s}, {@code 1 h 3 min}. */
 public final class DurationText {
-    private static final Pattern PART = Pattern.compile("\\G *(\\d{1,7}(?:\\.\\d{1,6})?|\\.\\d{1,6}) *"
-            + "(?:(ms|msecs?|milliseconds?)|(s|secs?|seconds?)|(m|mins?|minutes?)|h|hrs?|hours?)(?![a-z])");
+    private static final Pattern PART =
+            Pattern.compile("\\G(\\d{1,12}+(?:\\.\\d{1,9}+)?|\\.\\d{1,9}+)\\s*+(\\p{L}++|$)\\s*+");
 
-    /** What {@link #of} writes. */
-    private static final Pattern SAID =
-            Pattern.compile("(?=\\d)(?:(\\d{1,5}) h)? ?(?:(\\d{1,2}) min)? ?(?:(\\d{1,2})(?:\\.(\\d))? s)?");
+    private static final Map<String, Duration> UNITS = units(Map.of(
+            ChronoUnit.MILLIS, "ms msec msecs millisecond milliseconds",
+            ChronoUnit.SECONDS, "s sec secs second seconds",
+            ChronoUnit.MINUTES, "m min mins minute minutes",
+            ChronoUnit.HOURS, "h hr hrs hour hours"));
+
+    /** The units of Go, Prometheus, PostgreSQL and PgBouncer. Prometheus' year has 365 days. */
+    private static final Map<String, Duration> TIMER_UNITS = Map.of(
+            "us",
+            Duration.ofNanos(1_000),
+            "µs",
+            Duration.ofNanos(1_000),
+            "ms",
+            Duration.ofMillis(1),
+            "s",
+            Duration.ofSeconds(1),
+            "min",
+            Duration.ofMinutes(1),
+            "m",
+            Duration.ofMinutes(1),
+            "h",
+            Duration.ofHours(1),
+            "d",
+            Duration.ofDays(1),
+            "w",
+            Duration.ofDays(7),
+            "y",
+            Duration.ofDays(365));
+
+    /** Keeps sums of a few durations within a long of nanoseconds. */
+    private static final Duration LONGEST = Duration.ofMinutes(10_000_000);
+
+    /** A number with its unit. */
+    private record Part(BigDecimal amount, Duration unit) {}
 
     private DurationText() {}
 
@@ -37,18 +75,13 @@ public final class DurationText {
         return minutes / 60 + " h" + (minutes % 60 == 0 ? "" : " " + minutes % 60 + " min");
     }
 
-    /** Parses the output of {@link #of}; empty for any other text. */
-    public static Optional<Duration> read(String text) {
-        return Optional.of(SAID.matcher(text))
-                .filter(Matcher::matches)
-                .map(said -> Duration.ofHours(number(said.group(1)))
-                        .plusMinutes(number(said.group(2)))
-                        .plusSeconds(number(said.group(3)))
-                        .plusMillis(100 * number(said.group(4))));
-    }
-
-    private static long number(String digits) {
-        return digits == null ? 0 : Long.parseLong(digits);
+    /** Writes a duration exactly, for a stack file: {@code 500ms}, {@code 60s} or {@code 2m}. */
+    public static String written(Duration duration) {
+        if (duration.toMillisPart() != 0) {
+            return duration.toMillis() + "ms";
+        }
+        var seconds = duration.toSeconds();
+        return seconds > 60 && seconds % 60 == 0 ? duration.toMinutes() + "m" : seconds + "s";
     }
 
     /**
@@ -57,30 +90,77 @@ public final class DurationText {
      * @throws Problem if the text is not a positive duration
      */
     public static Duration parse(String text) {
+        var duration = parseOrZero(text);
+        if (duration.isZero()) {
+            throw invalid(text);
+        }
+        return duration;
+    }
+
+    /** As {@link #parse}, but also accepts zero, with or without a unit. */
+    public static Duration parseOrZero(String text) {
         var written = text.replace('\u00A0', ' ').strip().toLowerCase(Locale.ROOT);
-        var millis = BigDecimal.ZERO;
-        var larger = Long.MAX_VALUE;
+        if (written.equals("0")) {
+            return Duration.ZERO;
+        }
+        return parts(written, UNITS::get)
+                .filter(DurationText::descending)
+                .map(DurationText::sum)
+                .filter(sum -> sum.toNanos() % 1_000_000 == 0 && sum.compareTo(LONGEST) <= 0)
+                .orElseThrow(() -> invalid(text));
+    }
+
+    /**
+     * Parses a timer of another program, such as {@code 1m30s}, {@code 1min}, {@code 7d} or {@code 15}; empty if the text is invalid.
+     *
+     * @param unit the unit of a number that has none
+     */
+    public static Optional<Duration> timer(String text, Duration unit) {
+        return parts(text.strip(), name -> name.isEmpty() ? unit : TIMER_UNITS.get(name))
+                .map(DurationText::sum);
+    }
+
+    /** A timer in seconds, which is also its default unit. */
+    public static Optional<Double> timerSeconds(String text) {
+        return timer(text, Duration.ofSeconds(1)).map(time -> time.toMillis() / 1e3);
+    }
+
+    /** Empty unless the whole text consists of numbers with known units. */
+    private static Optional<List<Part>> parts(String text, Function<String, Duration> units) {
+        var parts = new ArrayList<Part>();
         var end = 0;
-        for (var part = PART.matcher(written); part.find(); end = part.end()) {
-            long unit = part.group(2) != null
-                    ? 1
-                    : part.group(3) != null ? 1_000 : part.group(4) != null ? 60_000 : 3_600_000;
-            if (unit >= larger) {
-                break;
+        for (var part = PART.matcher(text); part.find(); end = part.end()) {
+            var unit = units.apply(part.group(2));
+            if (unit == null) {
+                return Optional.empty();
             }
-            larger = unit;
-            millis = millis.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
+            parts.add(new Part(new BigDecimal(part.group(1)), unit));
         }
-        // The upper limit keeps the value within a long of nanoseconds.
-        if (end < written.length()
-                || millis.signum() == 0
-                || millis.stripTrailingZeros().scale() > 0
-                || millis.longValue() > 600_000_000_000L) {
-            throw new Problem(
-                    "invalid duration '" + text + "'",
-                    "Use a positive duration with a unit, such as 45s, 1m30s or 500ms.");
-        }
-        return Duration.ofMillis(millis.longValue());
+        return parts.isEmpty() || end < text.length() ? Optional.empty() : Optional.of(parts);
+    }
+
+    private static boolean descending(List<Part> parts) {
+        return IntStream.range(1, parts.size())
+                .allMatch(i -> parts.get(i).unit().compareTo(parts.get(i - 1).unit()) < 0);
+    }
+
+    private static Duration sum(List<Part> parts) {
+        var nanos = parts.stream()
+                .map(part ->
+                        part.amount().multiply(BigDecimal.valueOf(part.unit().toNanos())))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        return Duration.ofNanos(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
+    }
+
+    private static Map<String, Duration> units(Map<ChronoUnit, String> names) {
+        var units = new HashMap<String, Duration>();
+        names.forEach((unit, list) -> Stream.of(list.split(" ")).forEach(name -> units.put(name, unit.getDuration())));
+        return Map.copyOf(units);
+    }
+
+    private static Problem invalid(String text) {
+        return new Problem(
+                "invalid duration '" + text + "'", "Use a positive duration with a unit, such as 45s, 1m30s or 500ms.");
     }
 
     /** A rough duration, for estimates: {@code a few seconds}, {@code 20 s}, {@code 4 min}. */

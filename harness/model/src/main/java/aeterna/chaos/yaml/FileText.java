@@ -25,14 +25,7 @@ public final class FileText {
     /** Decodes UTF-8, or UTF-16 with a byte order mark, as some Windows editors write. */
     public static String of(Path file) {
         try (var stream = Files.newInputStream(file)) {
-            var bytes = limited(file.toString(), stream);
-            try (var marked = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
-                var text = new StringWriter();
-                marked.transferTo(text);
-                return text.toString();
-            } catch (CharacterCodingException otherwise) {
-                throw Malformed.bytes(file.toString(), bytes, otherwise);
-            }
+            return of(file.toString(), stream);
         } catch (NoSuchFileException missing) {
             throw new Problem(file + " does not exist", "Check the path.", missing);
         } catch (IOException unreadable) {
@@ -40,6 +33,18 @@ public final class FileText {
                     file + " cannot be read: " + unreadable.getMessage(),
                     "It must be a readable UTF-8 text file.",
                     unreadable);
+        }
+    }
+
+    /** Decodes a stream in the same way. */
+    public static String of(String name, InputStream stream) throws IOException {
+        var bytes = limited(name, stream);
+        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
+            var text = new StringWriter();
+            reader.transferTo(text);
+            return text.toString();
+        } catch (CharacterCodingException malformed) {
+            throw Malformed.bytes(name, bytes, malformed);
         }
     }
 

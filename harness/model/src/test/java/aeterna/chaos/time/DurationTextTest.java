@@ -29,14 +29,32 @@ class DurationTextTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 300, 9900, 10_000, 47_000, 60_000, 312_000, 3_600_000, 3_780_000})
     void whatWasSaidIsReadAgain(long millis) {
-        assertThat(DurationText.read(DurationText.of(Duration.ofMillis(millis))))
-                .contains(Duration.ofMillis(millis));
+        assertThat(DurationText.parseOrZero(DurationText.of(Duration.ofMillis(millis))))
+                .isEqualTo(Duration.ofMillis(millis));
+        assertThat(DurationText.parseOrZero(DurationText.written(Duration.ofMillis(millis))))
+                .isEqualTo(Duration.ofMillis(millis));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", " ", "no time", "12", "5 minutes", "-1 s"})
-    void whatNeverWasSaidIsNotRead(String text) {
-        assertThat(DurationText.read(text)).isEmpty();
+    @CsvSource({
+        "16s, 16000",
+        "5000, 5000",
+        "1 min, 60000",
+        "1m30s, 90000",
+        "250ms, 250",
+        "0, 0",
+        "1.5h, 5400000",
+        "1d, 86400000"
+    })
+    void timersOfOtherProgramsAreRead(String text, long millis) {
+        assertThat(DurationText.timer(text, Duration.ofMillis(1))).hasValue(Duration.ofMillis(millis));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "soon", "5 seconds", "5S", "-5s", "1 2", "{{ .Values.timeout }}", "99999999999999999999"})
+    void anInvalidTimerIsEmpty(String text) {
+        assertThat(DurationText.timerSeconds(text)).isEmpty();
     }
 
     @ParameterizedTest
@@ -46,7 +64,7 @@ class DurationTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "6", "six minutes", "0s", "-1s", "1d", "30s1m", "99999999s"})
+    @ValueSource(strings = {"", "6", "six minutes", "0s", "-1s", "1d", "30s1m", "999999999s", "0.5ms"})
     void whatIsNoDurationIsRefused(String text) {
         assertThatThrownBy(() -> DurationText.parse(text))
                 .isInstanceOf(Problem.class)

@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.List;
@@ -41,9 +42,9 @@ public record Spread(int trials, Percentile median, Percentile p90) {
         var high = IntStream.rangeClosed(1, n)
                 .filter(k -> below.cumulativeProbability(k - 1) >= 1 - OUTSIDE / 2)
                 .min();
-        var rank = Math.max(1, (int) Math.ceil(part * n - 1e-9));
+
         return new Percentile(
-                sorted.get(rank - 1),
+                Quantile.LOWER.of(sorted, part),
                 low.isPresent() ? Optional.of(sorted.get(low.getAsInt() - 1)) : Optional.empty(),
                 high.isPresent() ? Optional.of(sorted.get(high.getAsInt() - 1)) : Optional.empty());
     }

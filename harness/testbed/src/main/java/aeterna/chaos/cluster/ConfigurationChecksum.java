@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster;
 
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.Collection;
@@ -63,7 +64,7 @@ public final class ConfigurationChecksum {
                 .filter(object ->
                         REFERENCES.containsValue(kind(object)) && !object.has("metadata", "annotations", NO_RESTART))
                 .forEach(object -> contents.put(kind(object) + "/" + name(object), content(object)));
-        return object -> ObjectId.WORKLOAD_KINDS.contains(kind(object)) ? annotate(object, contents) : object;
+        return object -> WorkloadKinds.ALL.contains(kind(object)) ? annotate(object, contents) : object;
     }
 
     private static Yaml annotate(Yaml workload, Map<String, String> contents) {

@@ -1,8 +1,8 @@
 package aeterna.chaos.cluster;
 
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
-import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -11,8 +11,6 @@ import tools.jackson.databind.JsonNode;
  * @param namespace empty for a cluster-scoped object
  */
 public record ObjectId(String apiVersion, String kind, String namespace, String name) {
-    /** The built-in kinds that replace their pods in a roll-out. */
-    public static final Set<String> WORKLOAD_KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
 
     public static ObjectId of(JsonNode object) {
         return new ObjectId(
@@ -27,7 +25,7 @@ public record ObjectId(String apiVersion, String kind, String namespace, String 
     }
 
     public boolean isWorkload() {
-        return apiVersion.equals("apps/v1") && WORKLOAD_KINDS.contains(kind);
+        return apiVersion.equals("apps/v1") && WorkloadKinds.ALL.contains(kind);
     }
 
     /** Whether its API group is not one of Kubernetes' own. */

@@ -1,5 +1,6 @@
 package aeterna.chaos.doctor;
 
+import aeterna.chaos.format.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;
@@ -9,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.List;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -26,7 +26,6 @@ record EngineSetup(Host host, Path home, Duration timeout, Timekeeper time) {
     private static final String LOG = "/var/log/aeterna-chaos-dockerd.log";
     static final String RUNTIME_PATH = "/usr/local/bin/" + RUNTIME;
     private static final Duration STARTING = Duration.ofSeconds(10);
-    private static final int TAIL_LINES = 15;
 
     void start(Progress progress) {
         if (!host.isRoot()) {
@@ -71,18 +70,13 @@ record EngineSetup(Host host, Path home, Duration timeout, Timekeeper time) {
     }
 
     private String tail(boolean systemd) {
-        List<String> lines = systemd
+        var output = systemd
                 ? host.programs()
                         .capture(Invocation.of(
-                                "journalctl", "-u", "docker", "-n", Integer.toString(TAIL_LINES), "--no-pager"))
+                                "journalctl", "-u", "docker", "-n", Integer.toString(LastLines.USUAL), "--no-pager"))
                         .out()
-                        .lines()
-                        .toList()
-                : host.read(LOG).orElse("").lines().toList();
-        return lines.isEmpty()
-                ? ""
-                : "; last lines of its output:\n    "
-                        + String.join("\n    ", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
+                : host.read(LOG).orElse("");
+        return LastLines.of(output).suffix();
     }
 
     private void installRuntime() {

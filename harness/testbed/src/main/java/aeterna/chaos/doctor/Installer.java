@@ -1,6 +1,7 @@
 package aeterna.chaos.doctor;
 
 import aeterna.chaos.doctor.Diagnosis.AutoFix;
+import aeterna.chaos.format.LastLines;
 import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -9,7 +10,6 @@ import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper time) {
     private static final Duration INSTALLING = Duration.ofSeconds(60);
     private static final Duration ENGINE_TIMEOUT = Duration.ofSeconds(60);
-    private static final int TAIL_LINES = 15;
 
     /** What would be done about the diagnoses, in order; empty when nothing can be done here. */
     public List<AutoFix> fixes(Collection<Diagnosis> diagnoses) {
@@ -89,7 +88,7 @@ public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper 
 
     private void install(AutoFix.Packages packages, Progress progress) {
         var step = progress.begin(packages.toString(), INSTALLING);
-        var tail = new ArrayDeque<String>();
+        var tail = new LastLines();
         var commands = List.of(
                 asRoot("apt-get", "update", "-q"),
                 asRoot(
@@ -103,19 +102,13 @@ public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper 
                                 "--no-remove")
                         .and(packages.names()));
         for (Invocation command : commands) {
-            int exitCode = host.programs().run(command, line -> {
-                tail.addLast(line);
-                if (tail.size() > TAIL_LINES) {
-                    tail.removeFirst();
-                }
-                step.at(0, 0, line);
-            });
+            int exitCode = host.programs().run(command, tail.andThen(line -> step.at(0, 0, line)));
             if (exitCode != 0) {
                 step.failed("exit code " + exitCode);
                 throw new Problem(
                         "'" + command + "' exited with code " + exitCode
                                 + (exitCode == Programs.NOT_FOUND ? " (not found)" : "")
-                                + "; last lines of its output:\n    " + String.join("\n    ", tail),
+                                + tail.suffix(),
                         "The harness never removes a conflicting package. Check the network and /etc/apt/sources.list,"
                                 + " or install the packages manually and use --no-install.");
             }

@@ -1,5 +1,6 @@
 package aeterna.chaos.doctor;
 
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.time.CpuTimes;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
@@ -54,7 +55,7 @@ record LocalCpuLoad(Host host, Timekeeper time) {
                         .map(end -> new CpuLoad(
                                 end.share(first, CpuTimes::idle),
                                 end.share(first, CpuTimes::stolen),
-                                Optional.of(free.get((free.size() - 1) / 2))));
+                                Optional.of(Quantile.LOWER.of(free, 0.5))));
             }
             return load;
         } catch (IOException | NumberFormatException unreadable) {

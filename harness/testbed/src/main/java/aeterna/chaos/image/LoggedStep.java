@@ -1,5 +1,6 @@
 package aeterna.chaos.image;
 
+import aeterna.chaos.format.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;
@@ -9,8 +10,6 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -19,7 +18,6 @@ import java.util.regex.Pattern;
  * thread-safe.
  */
 final class LoggedStep implements AutoCloseable {
-    private static final int TAIL_LINES = 15;
 
     /** Error messages that indicate an unreachable package registry. */
     private static final Pattern NETWORK_ERROR =
@@ -33,8 +31,8 @@ final class LoggedStep implements AutoCloseable {
     private final Path log;
     private final PrintWriter writer;
     private final Progress.Step step;
-    private final Deque<String> tail = new ArrayDeque<>();
-    private boolean networkError;
+    private final LastLines tail = new LastLines();
+    private volatile boolean networkError;
     private boolean failed;
 
     /** Converts a program's output to progress updates. */
@@ -85,12 +83,9 @@ final class LoggedStep implements AutoCloseable {
         try {
             return programs.run(invocation, line -> {
                 writer.println(line);
-                synchronized (tail) {
-                    tail.addLast(line);
-                    if (tail.size() > TAIL_LINES) {
-                        tail.removeFirst();
-                    }
-                    networkError |= NETWORK_ERROR.matcher(line).find();
+                tail.accept(line);
+                if (NETWORK_ERROR.matcher(line).find()) {
+                    networkError = true;
                 }
                 logReader.line(line, step);
             });
@@ -103,9 +98,7 @@ final class LoggedStep implements AutoCloseable {
 
     /** The last output lines. */
     List<String> tail() {
-        synchronized (tail) {
-            return List.copyOf(tail);
-        }
+        return tail.lines();
     }
 
     /** Marks the step as failed, and returns the exception to throw. */
@@ -113,15 +106,11 @@ final class LoggedStep implements AutoCloseable {
         failed = true;
         step.failed(why);
         String remedy = "The full output is in " + log + ". ";
-        synchronized (tail) {
-            remedy += networkError
-                    ? "The package registry seems to be unreachable. Check the network or proxy and run the command again. "
-                            + "Completed steps are cached."
-                    : "Fix the error and run the command again. Completed steps are cached.";
-        }
-        List<String> last = tail();
-        String said =
-                last.isEmpty() ? ", with no output" : "; last lines of its output:\n    " + String.join("\n    ", last);
+        remedy += networkError
+                ? "The package registry seems to be unreachable. Check the network or proxy and run the command again. "
+                        + "Completed steps are cached."
+                : "Fix the error and run the command again. Completed steps are cached.";
+        String said = tail.lines().isEmpty() ? ", with no output" : tail.suffix();
         return new Problem(what + " failed: " + why + said, remedy);
     }
 

@@ -3,6 +3,7 @@ package aeterna.chaos.image;
 import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.testbed.ImageReference;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +32,6 @@ public final class Recipes {
     /** Build outputs in a recipe's directory, which are not part of the recipe. */
     static final Set<String> PRODUCTS = Set.of("bin", "wheels");
 
-    private static final Pattern DURATION = Pattern.compile("(?=\\d)(\\d+m)?(\\d+s)?");
     private static final Pattern IMAGE_REFERENCE =
             Pattern.compile("[a-z0-9]([a-z0-9._:/-]*[a-z0-9])?(:[A-Za-z0-9_][A-Za-z0-9._-]*|@sha256:[0-9a-f]{64})");
 
@@ -295,10 +295,8 @@ public final class Recipes {
     }
 
     private static Duration duration(Yaml value) {
-        if (!DURATION.matcher(value.text()).matches()) {
-            throw value.problem(
-                    "invalid duration '" + value.text() + "'", "Write seconds or minutes, such as 40s or 5m30s.");
-        }
-        return Duration.parse("PT" + value.text());
+        return DurationText.timer(value.text(), Duration.ofSeconds(1))
+                .orElseThrow(() -> value.problem(
+                        "invalid duration '" + value.text() + "'", "Write seconds or minutes, such as 40s or 5m30s."));
     }
 }

@@ -94,7 +94,7 @@ class EngineSetupTest {
         var problem = catchThrowableOfType(Problem.class, this::start);
         assertThat(problem)
                 .hasMessageContaining("does not respond")
-                .hasMessageContaining("    failed to start daemon: no iptables");
+                .hasMessageContaining("failed to start daemon: no iptables");
         assertThat(problem.remedy()).contains("aeterna-chaos-dockerd.log");
     }
 

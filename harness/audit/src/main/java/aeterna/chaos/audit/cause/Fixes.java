@@ -7,6 +7,9 @@ import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
+import io.fabric8.zjsonpatch.DiffFlags;
+import io.fabric8.zjsonpatch.JsonDiff;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,10 +63,16 @@ record Fixes(Facts facts) {
 
     /** Nothing for an object that an operator creates, because the operator would undo the change. */
     Stream<Explanation.ObjectPatch> change(Yaml object, String patch) {
-        var operations = NODES.arrayNode();
-        if (facts.manifests.isDeclared(object)) {
-            diff("", json(object), json(object.expanded().patched(Yaml.parse("a fix", patch))), operations);
+        if (!facts.manifests.isDeclared(object)) {
+            return Stream.empty();
         }
+        var patched = object.expanded().patched(Yaml.parse("a fix", patch));
+        // A reader can check a value, but not the source of a move or a copy.
+        var operations = JsonDiff.asJson(
+                json(object),
+                json(patched),
+                EnumSet.of(
+                        DiffFlags.OMIT_MOVE_OPERATION, DiffFlags.OMIT_COPY_OPERATION, DiffFlags.OMIT_VALUE_ON_REMOVE));
         return operations.isEmpty() ? Stream.empty() : Stream.of(patch(object, operations));
     }
 
@@ -105,7 +114,7 @@ record Fixes(Facts facts) {
         return new ManifestJson(facts.manifests.fields()).of(object.expanded());
     }
 
-    private Explanation.ObjectPatch patch(Yaml object, ArrayNode operations) {
+    private Explanation.ObjectPatch patch(Yaml object, JsonNode operations) {
         var namespace = KubeObjects.namespace(object);
         return new Explanation.ObjectPatch(
                 object.textAt("apiVersion").orElse(""),
@@ -113,28 +122,6 @@ record Fixes(Facts facts) {
                 namespace.isEmpty() && !KubeObjects.isClusterScoped(object) ? facts.namespace : namespace,
                 KubeObjects.name(object),
                 operations.toString());
-    }
-
-    private static void diff(String path, JsonNode from, JsonNode to, ArrayNode operations) {
-        if (from.isObject() && to.isObject()) {
-            from.propertyNames().stream()
-                    .filter(key -> !to.has(key))
-                    .forEach(key -> operation("remove", below(path, key), operations));
-            for (var field : to.properties()) {
-                var inner = below(path, field.getKey());
-                if (from.has(field.getKey())) {
-                    diff(inner, from.get(field.getKey()), field.getValue(), operations);
-                } else {
-                    operation("add", inner, operations).set("value", field.getValue());
-                }
-            }
-        } else if (from.isArray() && to.isArray() && from.size() == to.size()) {
-            for (var i = 0; i < from.size(); i++) {
-                diff(path + "/" + i, from.get(i), to.get(i), operations);
-            }
-        } else if (!from.equals(to)) {
-            operation("replace", path, operations).set("value", to);
-        }
     }
 
     static String below(String path, String key) {

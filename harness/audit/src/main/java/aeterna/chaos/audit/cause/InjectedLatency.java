@@ -2,6 +2,7 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.Comparator;
@@ -70,6 +71,6 @@ record InjectedLatency(Facts facts) {
 
     private static Duration median(Stream<Op> requests) {
         var sorted = requests.mapToLong(op -> op.ended() - op.sent()).sorted().toArray();
-        return Duration.ofNanos(sorted.length == 0 ? 0 : sorted[sorted.length / 2]);
+        return Duration.ofNanos(Quantile.UPPER.of(sorted, 0.5));
     }
 }

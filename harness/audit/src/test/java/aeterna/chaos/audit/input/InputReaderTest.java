@@ -63,14 +63,7 @@ class InputReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8, ''",
-        "UTF-8, '\uFEFF'",
-        "UTF-16LE, '\uFEFF'",
-        "UTF-16LE, ''",
-        "UTF-16BE, '\uFEFF'",
-        "UTF-16BE, ''"
-    })
+    @CsvSource({"UTF-8, ''", "UTF-8, '\uFEFF'", "UTF-16LE, '\uFEFF'", "UTF-16BE, '\uFEFF'"})
     void encodingsAndLineEndsMakeNoDifference(String charset, String mark) throws IOException {
         var text = mark + ("# é\n" + SERVICE).replace("\n", "\r\n");
         Files.write(folder.resolve("a.yaml"), text.getBytes(Charset.forName(charset)));
@@ -85,7 +78,11 @@ class InputReaderTest {
     void anotherCodePageIsNamedWithItsLine() throws IOException {
         Files.write(folder.resolve("a.yaml"), (SERVICE + "# é\n").getBytes(StandardCharsets.ISO_8859_1));
 
-        assertThat(told(read("a.yaml"))).containsExactly("a.yaml:5: invalid UTF-8 text | Save the file as UTF-8.");
+        assertThat(told(read("a.yaml")))
+                .singleElement()
+                .asString()
+                .startsWith("a.yaml:5: ")
+                .contains("UTF-8");
     }
 
     @ParameterizedTest

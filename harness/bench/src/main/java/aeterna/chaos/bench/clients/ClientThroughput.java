@@ -7,6 +7,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.AckedWrites;
 import aeterna.chaos.workload.LedgerKeys;
@@ -95,12 +96,12 @@ public record ClientThroughput(List<Op> ops, Duration period, Ledger ledger, int
     @Override
     public String toString() {
         var failed = ops.stream().filter(op -> !op.ok()).toList();
-        var p99 = ops.stream()
-                .mapToLong(op -> op.ended() - op.scheduled())
-                .sorted()
-                .skip(ops.size() * 99L / 100)
-                .findFirst()
-                .orElse(0);
+        var p99 = Quantile.UPPER.of(
+                ops.stream()
+                        .mapToLong(op -> op.ended() - op.scheduled())
+                        .sorted()
+                        .toArray(),
+                0.99);
         var writes = ledger.complete()
                 ? ledger.lost().size() + " lost, " + ledger.duplicated().size() + " duplicated"
                 : "not read back";

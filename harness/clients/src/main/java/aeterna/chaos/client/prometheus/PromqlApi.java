@@ -1,5 +1,6 @@
 package aeterna.chaos.client.prometheus;
 
+import aeterna.chaos.format.PromQl;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.ProxyVariables;
 import java.net.URLEncoder;
@@ -88,7 +89,7 @@ public final class PromqlApi {
     /** The {@link #values} with their age. A result has the time of the query, however old its samples are. */
     public List<SeriesValue> datedValues(String query) {
         // The ages come first, so that a scrape in between cannot make an old value look fresh.
-        var seconds = PromqlSelectors.of(query).stream()
+        var seconds = PromQl.selectors(query).stream()
                 // timestamp() fails on series that differ only in their names. For those, the oldest scrape of any
                 // target counts.
                 .map(selector -> selector.startsWith("{") ? "up" : selector)

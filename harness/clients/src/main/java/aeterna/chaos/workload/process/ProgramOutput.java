@@ -2,10 +2,9 @@ package aeterna.chaos.workload.process;
 
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.cluster.UserProgram;
+import aeterna.chaos.format.LastLines;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -20,10 +19,10 @@ public final class ProgramOutput implements UserProgram.ProgramListener {
     private static final int KEPT_LINES = 3;
     private static final int SHOWN_CHARACTERS = 200;
 
-    private final Deque<String> last = new ArrayDeque<>();
+    private final LastLines last = new LastLines(KEPT_LINES);
     private final Redaction redaction;
     private final LineSplitter out;
-    private final LineSplitter err = new LineSplitter(this::keep);
+    private final LineSplitter err = new LineSplitter(last);
     private final BiConsumer<OptionalInt, String> ended;
 
     /**
@@ -34,7 +33,7 @@ public final class ProgramOutput implements UserProgram.ProgramListener {
     public ProgramOutput(UserProgram program, BiConsumer<OptionalInt, String> ended) {
         redaction = redaction(program);
         this.ended = ended;
-        out = new LineSplitter(this::keep);
+        out = new LineSplitter(last);
     }
 
     /** Passes the lines of the standard output on, and keeps only the end of the standard error. */
@@ -72,10 +71,11 @@ public final class ProgramOutput implements UserProgram.ProgramListener {
     }
 
     /** The last lines, to append to a message; empty if there are none. */
-    public synchronized String tail() {
-        return last.isEmpty()
+    public String tail() {
+        var lines = last.lines();
+        return lines.isEmpty()
                 ? ""
-                : " (last output: " + last.stream().map(this::quoted).collect(Collectors.joining(" | ")) + ")";
+                : " (last output: " + lines.stream().map(this::quoted).collect(Collectors.joining(" | ")) + ")";
     }
 
     /** This program's text as it may be recorded: {@link #shown}, and without its secrets. */
@@ -86,13 +86,6 @@ public final class ProgramOutput implements UserProgram.ProgramListener {
     /** A program's text, short and without control characters. */
     public static String shown(String text) {
         return StringUtils.abbreviate(text.strip(), SHOWN_CHARACTERS).replaceAll("\\p{Cc}", " ");
-    }
-
-    private synchronized void keep(String line) {
-        last.addLast(line);
-        if (last.size() > KEPT_LINES) {
-            last.removeFirst();
-        }
     }
 
     /** Skips blank lines. One stream is delivered by one thread at a time. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.format.PromQl;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.ProxyVariables;
 import com.sun.net.httpserver.HttpServer;
@@ -62,12 +63,13 @@ class PromqlApiTest {
 
     @Test
     void selectorsAreToldFromFunctionsLabelsAndKeywords() {
-        assertThat(PromqlSelectors.of(
+        assertThat(PromQl.selectors(
                         "sum by (pod) (rate(a:b{c=~\"}\"}[5m:1m] offset 1h)) > bool 1e3 or on(x) orders # note"))
                 .containsExactly("a:b{c=~\"}\"}", "orders");
-        assertThat(PromqlSelectors.of(
-                        "label_replace({job='a'}, 'b', 'c', 'd', 'e') * ignoring(f) group_left info < Inf"))
+        assertThat(PromQl.selectors("label_replace({job='a'}, 'b', 'c', 'd', 'e') * ignoring(f) group_left info < Inf"))
                 .containsExactly("{job='a'}", "info");
+        assertThat(PromQl.metrics("sum(up{job='a'}) by (b) / on(c) group_left(d) e:f unless {g='h'} # it's i"))
+                .containsExactly("e:f", "up");
     }
 
     @Test

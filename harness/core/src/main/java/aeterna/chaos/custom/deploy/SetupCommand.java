@@ -2,6 +2,7 @@ package aeterna.chaos.custom.deploy;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.change.TestbedShell;
+import aeterna.chaos.format.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeployStep.CommandStep;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -20,7 +20,6 @@ import org.apache.commons.codec.digest.DigestUtils;
 
 /** The command of a {@code run} entry. It runs on this machine, with the testbed's kubeconfig. */
 public record SetupCommand(CommandStep step, Programs programs, Optional<String> fingerprint) implements RenderedStep {
-    private static final int OUTPUT_LINES = 20;
 
     /** One call of kubectl that only works on existing objects. A script, a pipe or a substitution could run anything. */
     private static final Pattern ON_EXISTING_OBJECTS =
@@ -68,18 +67,10 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
     /** @param output receives each line that the command prints */
     void run(Testbed testbed, String namespace, Duration limit, Consumer<String> output) {
         var shell = new TestbedShell(testbed, step.directory(), namespace, limit);
-        var last = new ArrayDeque<String>();
+        var last = new LastLines();
         String failure;
         try {
-            var exitCode = shell.run(programs, place().text(), line -> {
-                output.accept(line);
-                synchronized (last) {
-                    last.add(line);
-                    if (last.size() > OUTPUT_LINES) {
-                        last.remove();
-                    }
-                }
-            });
+            var exitCode = shell.run(programs, place().text(), output.andThen(last));
             if (exitCode == 0) {
                 return;
             }
@@ -87,12 +78,9 @@ public record SetupCommand(CommandStep step, Programs programs, Optional<String>
         } catch (Problem unfinished) {
             failure = unfinished.getMessage();
         }
-        synchronized (last) {
-            throw place().problem(
-                            "the command failed (" + failure + ")"
-                                    + (last.isEmpty() ? "" : ". Its last output:\n  " + String.join("\n  ", last)),
-                            "Fix the command, or raise its 'timeout' if it needs more time."
-                                    + " It gets only the variables that it names: HOME=\"$HOME\" ./script.");
-        }
+        throw place().problem(
+                        "the command failed (" + failure + ")" + last.suffix(),
+                        "Fix the command, or raise its 'timeout' if it needs more time."
+                                + " It gets only the variables that it names: HOME=\"$HOME\" ./script.");
     }
 }

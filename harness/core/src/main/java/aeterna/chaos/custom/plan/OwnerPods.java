@@ -1,12 +1,12 @@
 package aeterna.chaos.custom.plan;
 
 import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.custom.deploy.StackWorkloads;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.plan.TargetHealth;
@@ -97,7 +97,7 @@ final class OwnerPods {
     private static boolean workloadBelongsTo(Cluster cluster, PodStatus pod, String owner) {
         var kind = pod.controllerKind();
         // Some operators have their own kind of workload, such as StrimziPodSet.
-        var version = ObjectId.WORKLOAD_KINDS.contains(kind)
+        var version = WorkloadKinds.ALL.contains(kind)
                 ? Stream.of("apps/v1")
                 : cluster.manifest("v1", "Pod", pod.namespace(), pod.name()).stream()
                         .flatMap(found -> found.listAt("metadata", "ownerReferences").stream())

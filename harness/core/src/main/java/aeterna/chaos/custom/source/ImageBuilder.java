@@ -1,5 +1,6 @@
 package aeterna.chaos.custom.source;
 
+import aeterna.chaos.format.LastLines;
 import aeterna.chaos.image.ImageResolver;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Collectors;
 import org.apache.commons.lang3.StringUtils;
 
@@ -26,7 +26,7 @@ import org.apache.commons.lang3.StringUtils;
  */
 public record ImageBuilder(Programs programs, ImageResolver resolver, Path cache) {
     private static final String REPOSITORY = "aeterna-chaos-build";
-    private static final int OUTPUT_LINES = 20;
+
     private static final Duration TIMEOUT = Duration.ofHours(1);
 
     /**
@@ -108,14 +108,8 @@ public record ImageBuilder(Programs programs, ImageResolver resolver, Path cache
     }
 
     private void run(ImageBuild build, Invocation invocation, Progress.Step step) {
-        var last = new ConcurrentLinkedDeque<String>();
-        var exitCode = programs.run(invocation.atMost(TIMEOUT), line -> {
-            step.at(0, 0, line);
-            last.add(line);
-            if (last.size() > OUTPUT_LINES) {
-                last.remove();
-            }
-        });
+        var last = new LastLines();
+        var exitCode = programs.run(invocation.atMost(TIMEOUT), last.andThen(line -> step.at(0, 0, line)));
         if (exitCode != 0) {
             step.failed("see below");
             throw build.image()
@@ -123,7 +117,7 @@ public record ImageBuilder(Programs programs, ImageResolver resolver, Path cache
                             "the build of " + build.image().text()
                                     + (build.ofRevision() ? "" : " from the working tree") + " failed with exit code "
                                     + exitCode
-                                    + last.stream().map(line -> "\n  " + line).collect(Collectors.joining()),
+                                    + last.suffix(),
                             build.ofRevision() || build.command().isPresent()
                                     ? "The build has only the files that git does not ignore. List downloads under 'untracked', and compile"
                                             + " within the build."

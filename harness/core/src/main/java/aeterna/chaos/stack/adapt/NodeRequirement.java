@@ -1,10 +1,9 @@
 package aeterna.chaos.stack.adapt;
 
+import aeterna.chaos.manifest.LabelRequirement;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 
 /** One condition on a node's labels, from a {@code nodeSelector} or a required node affinity. */
@@ -13,32 +12,17 @@ record NodeRequirement(String key, String operator, List<String> values) {
     private static final Pattern FACT = Pattern.compile("(?i)(.*[/._-])?(zone|zone-id|region|hostname|os|arch)"
             + "|node-role\\.kubernetes\\.io/(control-plane|master)");
 
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
-
     /** Reads an entry of {@code matchExpressions} or {@code matchFields}. A testbed's node has its name as its hostname. */
     static NodeRequirement of(Yaml expression) {
-        var key = expression.textAt("key").orElse("");
+        var read = LabelRequirement.of(expression);
         return new NodeRequirement(
-                key.equals("metadata.name") ? "kubernetes.io/hostname" : key,
-                expression.textAt("operator").orElse(""),
-                expression.textListAt("values"));
+                read.key().equals("metadata.name") ? "kubernetes.io/hostname" : read.key(),
+                read.operator(),
+                read.values());
     }
 
     boolean matches(Map<String, String> labels) {
-        var value = labels.get(key);
-        return switch (operator) {
-            case "In" -> value != null && values.contains(value);
-            case "NotIn" -> value == null || !values.contains(value);
-            case "Exists" -> value != null;
-            case "DoesNotExist" -> value == null;
-            case "Gt" ->
-                isNumber(
-                        value, number -> bound().filter(bound -> number > bound).isPresent());
-            case "Lt" ->
-                isNumber(
-                        value, number -> bound().filter(bound -> number < bound).isPresent());
-            default -> false;
-        };
+        return !operator.equals("=") && condition().matches(labels);
     }
 
     /** The values with which the testbed may meet this condition. */
@@ -50,20 +34,17 @@ record NodeRequirement(String key, String operator, List<String> values) {
             case "In" -> values;
             case "Exists" -> List.of("true");
             case "Gt" ->
-                bound().map(bound -> String.valueOf(bound + 1)).stream().toList();
+                condition().bound().map(bound -> String.valueOf(bound + 1)).stream()
+                        .toList();
             case "Lt" ->
-                bound().filter(bound -> bound > 0).map(bound -> String.valueOf(bound - 1)).stream()
+                condition().bound().filter(bound -> bound > 0).map(bound -> String.valueOf(bound - 1)).stream()
                         .toList();
             default -> List.of();
         };
     }
 
-    private Optional<Long> bound() {
-        return values.stream().findFirst().filter(NUMBER.asMatchPredicate()).map(Long::valueOf);
-    }
-
-    private static boolean isNumber(String value, LongPredicate test) {
-        return value != null && NUMBER.matcher(value).matches() && test.test(Long.parseLong(value));
+    private LabelRequirement condition() {
+        return new LabelRequirement(key, operator, values);
     }
 
     /** In the syntax of {@code kubectl --selector}. */

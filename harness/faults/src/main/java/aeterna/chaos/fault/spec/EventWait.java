@@ -1,5 +1,6 @@
 package aeterna.chaos.fault.spec;
 
+import aeterna.chaos.time.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -38,6 +39,6 @@ public record EventWait(List<EventSpec> events, Duration limit) {
         return events.isEmpty()
                 ? ""
                 : ", " + key + ": " + (events.size() == 1 ? events.get(0) : events)
-                        + (limit.equals(USUAL) ? "" : ", " + limitKey + ": " + StepSpec.text(limit));
+                        + (limit.equals(USUAL) ? "" : ", " + limitKey + ": " + DurationText.written(limit));
     }
 }

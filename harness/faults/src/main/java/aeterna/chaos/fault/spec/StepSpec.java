@@ -23,9 +23,8 @@ public record StepSpec(
         EventWait after,
         EventWait until) {
     /** The type of {@code at}. */
-    public static final ValueType<Duration> DURATION_OR_ZERO = ValueType.quantity()
-            .map(text -> text.matches("0 ?(ms|s)?") ? Duration.ZERO : DurationText.parse(text))
-            .named("duration");
+    public static final ValueType<Duration> DURATION_OR_ZERO =
+            ValueType.quantity().map(DurationText::parseOrZero).named("duration");
 
     /** A step that waits for no event. */
     public StepSpec(Duration at, Optional<Duration> duration, boolean sameTarget, FaultSpec fault) {
@@ -49,13 +48,10 @@ public record StepSpec(
     /** The step as a YAML flow mapping, such as <code>{at: 5s, fault: {kill-pod-abruptly: {leader: db}}}</code>. */
     @Override
     public String toString() {
-        return "{at: " + text(at) + after.entries("after", "timeout")
-                + duration.map(time -> ", duration: " + text(time)).orElse("")
+        return "{at: " + DurationText.written(at) + after.entries("after", "timeout")
+                + duration.map(time -> ", duration: " + DurationText.written(time))
+                        .orElse("")
                 + until.entries("until", "maxDuration") + (sameTarget ? ", sameTarget: true" : "") + ", fault: " + fault
                 + "}";
-    }
-
-    static String text(Duration time) {
-        return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
 }

@@ -6,6 +6,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.Words;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -136,8 +137,8 @@ record ClientsSection(Detail detail, Html page) {
         if (sorted.length == 0) {
             return "–";
         }
-        var index = Math.max(0, (int) Math.ceil(sorted.length * percent / 100.0) - 1);
-        return BigDecimal.valueOf(sorted[index], 6)
+
+        return BigDecimal.valueOf(Quantile.LOWER.of(sorted, percent / 100.0), 6)
                 .setScale(1, RoundingMode.HALF_UP)
                 .toPlainString();
     }

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.report.ServiceSummary;
 import java.io.ByteArrayOutputStream;
@@ -227,7 +228,7 @@ record Timeline(
                 outages(history, client, zero),
                 ok.stream().map(List::size).toList(),
                 ok.stream()
-                        .map(times -> times.isEmpty() ? null : times.get(times.size() / 2))
+                        .map(times -> times.isEmpty() ? null : Quantile.UPPER.of(times, 0.5))
                         .toList(),
                 ok.stream()
                         .map(times -> times.isEmpty() ? null : Collections.max(times))

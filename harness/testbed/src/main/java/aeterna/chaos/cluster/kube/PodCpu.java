@@ -1,6 +1,7 @@
 package aeterna.chaos.cluster.kube;
 
 import aeterna.chaos.model.AutoscalerReading.CpuUse;
+import aeterna.chaos.time.DurationText;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -9,7 +10,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -28,7 +28,6 @@ record PodCpu(JsonNode pods, JsonNode metrics, Instant now) {
     private static final Duration READINESS_DELAY = Duration.ofSeconds(30);
 
     /** A duration as Go writes it, such as {@code 1m0.5s}. */
-    private static final Pattern WINDOW = Pattern.compile("(\\d+h)?(\\d+m)?[\\d.]+s");
 
     /** Empty if no pod has metrics that the autoscaler accepts. */
     Optional<CpuUse> use(int target, double tolerance) {
@@ -83,7 +82,7 @@ record PodCpu(JsonNode pods, JsonNode metrics, Instant now) {
         var window = metric.path("window").asString("");
         return instant(metric.path("timestamp"))
                 .orElseThrow()
-                .minus(WINDOW.matcher(window).matches() ? Duration.parse("PT" + window) : Duration.ZERO);
+                .minus(DurationText.timer(window, Duration.ZERO).orElse(Duration.ZERO));
     }
 
     private static Stream<JsonNode> usage(JsonNode metric) {

@@ -11,6 +11,7 @@ import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.manifest.Selector;
+import aeterna.chaos.model.WorkloadKinds;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -142,7 +143,7 @@ public final class SelectorRules {
 
     private static void versionInSelector(Manifests manifests, Findings findings) {
         for (var pods : manifests.podControllers()) {
-            if (pods.kind().matches("Deployment|StatefulSet|DaemonSet") && manifests.isDeclared(pods.object())) {
+            if (WorkloadKinds.ALL.contains(pods.kind()) && manifests.isDeclared(pods.object())) {
                 pods.object().at("spec", "selector").ifPresent(selector -> {
                     var labels = new LinkedHashMap<>(selector.textsAt("matchLabels"));
                     selector.listAt("matchExpressions")

@@ -2,7 +2,7 @@ package aeterna.chaos.audit.stores.monitoring;
 
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.stores.settings.ConfigTexts;
-import aeterna.chaos.manifest.PromQl;
+import aeterna.chaos.format.PromQl;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Set;
