@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -27,10 +28,21 @@ type podMount struct {
 	Volume string `json:"volume"`
 	// IdleMillis is the time since a file in the mount was last modified, or -1 if it has no file.
 	IdleMillis int64 `json:"idle_millis"`
+	// HasKeys is set for a mount of the node's own disk if a recently modified file has a client's key in its name or content.
+	HasKeys bool `json:"has_keys"`
 }
 
 // mostFiles bounds the search for a mount's newest file, because a hostPath can be the node's whole disk.
 const mostFiles = 50_000
+
+// mostBytes bounds the search for keys in one mount.
+const mostBytes = 256 << 20
+
+// unsyncedAge is more than the age at which the kernel writes a change to the disk by itself.
+const unsyncedAge = time.Minute
+
+// clientKey matches the keys of the class LedgerKeys.
+var clientKey = regexp.MustCompile(`chaos-[0-9a-f]{8}-[0-9a-z]{8}-[0-9]{8}`)
 
 // parseContainers parses one or more --container flags, and any flags that more defines.
 func parseContainers(command string, args []string, more func(*flag.FlagSet)) ([]string, error) {
@@ -94,7 +106,7 @@ func storageOf(container string) (storageReport, error) {
 		for _, mount := range dataMounts(p.podUID(), string(text), byDevice) {
 			if !seen[mount] {
 				seen[mount] = true
-				mount.IdleMillis = idleMillis(fmt.Sprintf("/proc/%d/root", p.pid), mount.Path)
+				mount.inspect(fmt.Sprintf("/proc/%d/root", p.pid))
 				report.Mounts = append(report.Mounts, mount)
 			}
 		}
@@ -102,33 +114,46 @@ func storageOf(container string) (storageReport, error) {
 	return report, err
 }
 
-// idleMillis follows no link, and ignores files that vanish during the search.
-func idleMillis(containerRoot, path string) int64 {
+// inspect follows no link, and ignores files that vanish during the search.
+func (m *podMount) inspect(containerRoot string) {
+	m.IdleMillis = -1
 	root, err := os.OpenRoot(containerRoot)
 	if err != nil {
-		return -1
+		return
 	}
 	defer root.Close()
 	var newest time.Time
-	visited := 0
-	_ = fs.WalkDir(root.FS(), path[1:], func(_ string, entry fs.DirEntry, err error) error {
+	visited, unread := 0, int64(mostBytes)
+	_ = fs.WalkDir(root.FS(), m.Path[1:], func(name string, entry fs.DirEntry, err error) error {
 		if visited++; visited > mostFiles {
 			// The rest may have a file that is being written.
-			newest = time.Now()
+			newest, m.HasKeys = time.Now(), m.Volume == ""
 			return fs.SkipAll
 		}
 		if err != nil || !entry.Type().IsRegular() {
 			return nil
 		}
-		if info, err := entry.Info(); err == nil && info.ModTime().After(newest) {
+		info, err := entry.Info()
+		if err != nil {
+			return nil
+		}
+		if info.ModTime().After(newest) {
 			newest = info.ModTime()
+		}
+		if m.Volume == "" && !m.HasKeys && time.Since(info.ModTime()) < unsyncedAge {
+			unread -= info.Size()
+			m.HasKeys = unread < 0 || hasKey(root, name)
 		}
 		return nil
 	})
-	if newest.IsZero() {
-		return -1
+	if !newest.IsZero() {
+		m.IdleMillis = max(0, time.Since(newest).Milliseconds())
 	}
-	return max(0, time.Since(newest).Milliseconds())
+}
+
+func hasKey(root *os.Root, name string) bool {
+	content, _ := fs.ReadFile(root.FS(), name) // it may have vanished
+	return clientKey.MatchString(name) || clientKey.Match(content)
 }
 
 // dataMounts leaves out what a reboot discards (the container's root and memory), and the files that the kubelet provides.

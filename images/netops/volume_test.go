@@ -287,7 +287,7 @@ func TestOnlyWritableMountsThatOutlastARebootAreListed(t *testing.T) {
 8 1 0:95 / /memory rw - tmpfs tmpfs rw
 `
 	got := dataMounts("p", mountinfo, map[string]string{"7:3": "pvc-1"})
-	if want := []podMount{{"p", "/my data", "pvc-1", 0}, {"p", "/scratch", "", 0}}; !reflect.DeepEqual(got, want) {
+	if want := []podMount{{"p", "/my data", "pvc-1", 0, false}, {"p", "/scratch", "", 0, false}}; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v", got)
 	}
 }

@@ -3,6 +3,7 @@ package aeterna.chaos.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
 import aeterna.chaos.cluster.Disks.Canary;
 import aeterna.chaos.cluster.Disks.DataMount;
 import aeterna.chaos.cluster.Prober.Reached;
@@ -62,7 +63,7 @@ class StorageFaultsTest {
 
     private void mount(String pod, String path, Optional<Disk> disk, Duration idle) {
         world.disks.otherMounts.add(
-                new DataMount(world.parts("aeterna", pod).orElseThrow().uid(), path, disk, Optional.of(idle)));
+                new DataMount(world.parts("aeterna", pod).orElseThrow().uid(), path, disk, Optional.of(idle), path.equals("/keys")));
     }
 
     private static void assertVoid(Result result, Reason reason, String because) {
@@ -120,6 +121,16 @@ class StorageFaultsTest {
                     .map(Injected.SparedData::path)
                     .isEqualTo(holdsData ? List.of("/spared") : List.of());
         }
+    }
+
+    @Test
+    void aSparedMountWithKeysHoldsDataAlsoBesideAVolume() {
+        world.add("web-1", "node-1", Map.of(), "ReplicaSet/web-5d4");
+        mount("web-1", "/volume", Optional.of(new Disk("node-1", "data")));
+        mount("web-1", "/keys", Optional.empty());
+
+        assertThat(prepare(PowerOffNode.of(pods("web-1"))).planned().sparedData())
+                .containsExactly(new Injected.SparedData("aeterna/web", false, "/keys"));
     }
 
     @Test

@@ -24,7 +24,7 @@ public record Injected(
      * A mount that a pod was writing to instead of a volume, and whose unsynced writes survive.
      *
      * @param workload as {@code namespace/name}
-     * @param interchangeable whether its pods have no identity, as those of a Deployment
+     * @param interchangeable whether its pods have no identity, as those of a Deployment, and the mount has no client's key
      */
     public record SparedData(String workload, boolean interchangeable, String path) {}
 

@@ -65,8 +65,9 @@ public interface Disks {
      *
      * @param disk empty for a mount of the node's own disk, such as an emptyDir or a hostPath
      * @param idle the time since one of its files was last modified; empty if it has none
+     * @param hasKeys whether it is on the node's own disk, and a recently modified file has a client's key
      */
-    record DataMount(String podUid, String path, Optional<Disk> disk, Optional<Duration> idle) {}
+    record DataMount(String podUid, String path, Optional<Disk> disk, Optional<Duration> idle, boolean hasKeys) {}
 
     /**
      * The result of a power cut.

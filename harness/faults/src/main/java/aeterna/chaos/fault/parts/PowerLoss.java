@@ -95,10 +95,10 @@ public final class PowerLoss {
             for (var mount : own) {
                 if (mount.disk().isEmpty() && writtenWithin(mount, WRITEBACK)) {
                     mounts.add(pod.id() + ":" + mount.path());
-                    if (!isBesideVolume(mount, own)) {
+                    if (mount.hasKeys() || !isBesideVolume(mount, own)) {
                         data.add(new Injected.SparedData(
                                 pod.workload(),
-                                Set.of("Deployment", "DaemonSet").contains(pod.controllerKind()),
+                                !mount.hasKeys() && Set.of("Deployment", "DaemonSet").contains(pod.controllerKind()),
                                 mount.path()));
                     }
                 }
@@ -107,7 +107,7 @@ public final class PowerLoss {
         return new Injected(off.planned().hit(), undo, mounts, List.copyOf(data), Optional.empty());
     }
 
-    /** Whether the pod wrote to a volume as recently. The spared mount then has its logs or temporary files. */
+    /** Whether the pod wrote to a volume as recently. A spared mount without keys then has its logs or temporary files. */
     private static boolean isBesideVolume(DataMount spared, List<DataMount> mounts) {
         var limit = spared.idle().orElseThrow().plus(SAME_REQUEST);
         return mounts.stream().anyMatch(mount -> mount.disk().isPresent() && writtenWithin(mount, limit));
