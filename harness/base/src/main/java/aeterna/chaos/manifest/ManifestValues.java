@@ -78,7 +78,8 @@ public final class ManifestValues {
                     if (content != Content.DEFINED) {
                         values.add(() -> add(mask, object, content, path, text));
                     } else if (isName(path)) {
-                        Stream.of(text.split("[/:@]", -1)).forEach(mask::allow);
+                        mask.allow(text);
+Stream.of(text.split("[/:@]", -1)).forEach(mask::allow);
                     }
                 });
             }

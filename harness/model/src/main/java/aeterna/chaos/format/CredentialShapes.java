@@ -64,7 +64,7 @@ public final class CredentialShapes {
     private static final Set<String> VOCABULARY = Set.of("""
         all allkeys always api app application async asynchronous auto automatic backend cache client cluster committed config
         connection console controller critical data database debug default deployment dev development disable disabled enable
-        enabled error everysec external failover false follower frontend full gunicorn horizontalpodautoscaler host http https
+        enabled error everysec external failover false follower frontend full gunicorn healthcheck horizontalpodautoscaler host http https
         immediate info information internal json leader lfu local localhost logical lru main mariadb master memcached memory
         migrate migration mode mongodb mysql namespace never no node noeviction none oauth off on only operator optional password
         persistentvolumeclaim plaintext poddisruptionbudget postgres postgresql prefer preferred primary prod production

@@ -216,7 +216,7 @@ public final class SecretMask {
         }
     }
 
-    /** The stretch may begin and end inside a word. */
+    /** The stretch may begin and end inside a word, or be a word inside a longer identifier. */
     private boolean isWords(String text, int from, int to) {
         var start = from;
         var end = to;
@@ -226,8 +226,8 @@ public final class SecretMask {
         while (end < text.length() && end - to < LONGEST_WORD && Character.isLetterOrDigit(text.charAt(end))) {
             end++;
         }
-        var whole = text.substring(start, end);
-        return names.contains(whole) || CredentialShapes.isReadable(whole);
+        return Stream.of(text.substring(from, to), text.substring(start, end))
+                .anyMatch(stretch -> names.contains(stretch.replace("\"", "")) || CredentialShapes.isReadable(stretch));
     }
 
     private static int part(String text, int from) {

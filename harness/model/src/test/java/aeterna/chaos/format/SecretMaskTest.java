@@ -20,6 +20,15 @@ class SecretMaskTest {
 
     private final SecretMask mask = new SecretMask();
 
+    @Test
+    void aWordThatAValueAlsoHasStaysInALongIdentifier() {
+        mask.addText("cnpg_x9Qz7Lk2_instance");
+        var name = "PowerCut.everyCommitSurvivesWhenAllInstancesLosePower";
+
+        assertThat(mask.of(name)).isEqualTo(name);
+        assertThat(mask.of("cnpg_x9Qz7Lk2_instance")).isEqualTo("[redacted]");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
