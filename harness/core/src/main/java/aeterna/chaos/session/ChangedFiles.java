@@ -1,5 +1,8 @@
 package aeterna.chaos.session;
 
+import java.util.stream.Stream;
+import java.util.Set;
+import aeterna.chaos.stackfile.ImageBuild;
 import aeterna.chaos.custom.source.GitRevision;
 import aeterna.chaos.model.Problem;
 import java.io.IOException;
@@ -17,8 +20,9 @@ import java.util.stream.Collectors;
  *
  * @param deployment those that the harness reads itself: the stack file, manifests, charts and values
  * @param code all others, which reach a cluster only within an image
+ * @param unbuilt those of them that belong to a Dockerfile which no build uses
  */
-public record ChangedFiles(List<String> deployment, List<String> code) {
+public record ChangedFiles(List<String> deployment, List<String> code, List<String> unbuilt) {
     private static final Pattern CHART_PART =
             Pattern.compile("(templates|charts|crds)/.*|(Chart|requirements|values)[^/]*|\\.helmignore");
     private static final Pattern MANIFEST = Pattern.compile("(?m)^[ {]*\"?apiVersion\"?:");
@@ -27,7 +31,7 @@ public record ChangedFiles(List<String> deployment, List<String> code) {
      * @param inputs the files that the run names, such as the stack file of each version
      * @param reports the directory of the reports, which belongs to neither version
      */
-    static ChangedFiles of(GitRevision revision, Collection<Path> inputs, Path reports) {
+    static ChangedFiles of(GitRevision revision, Collection<Path> inputs, Path reports, List<ImageBuild> builds) {
         var repository = revision.repository();
         var named = inputs.stream()
                 .map(path ->
@@ -39,7 +43,24 @@ public record ChangedFiles(List<String> deployment, List<String> code) {
                 .collect(Collectors.partitioningBy(file -> named.contains(Path.of(file))
                         || isDeployment(repository.root(), Path.of(file))
                         || isDeployment(revision.tree(), Path.of(file))));
-        return new ChangedFiles(sorted.get(true), sorted.get(false));
+        var built = builds.stream()
+                .flatMap(build -> Stream.of(build.context(), build.context().resolve(build.dockerfile())))
+                .map(path -> repository.root().resolve(repository.relative(path)))
+                .collect(Collectors.toSet());
+        var unbuilt = sorted.get(false).stream()
+                .filter(file -> !file.startsWith(".") && isUnbuilt(repository.root(), Path.of(file), built))
+                .toList();
+        return new ChangedFiles(sorted.get(true), sorted.get(false), unbuilt);
+    }
+
+    /** @param built the contexts and Dockerfiles of the builds */
+    private static boolean isUnbuilt(Path root, Path file, Set<Path> built) {
+        if (file.getFileName().toString().matches("Dockerfile(\\..+)?|.+\\.Dockerfile")) {
+            return !built.contains(root.resolve(file));
+        }
+        return Stream.iterate(root.resolve(file).getParent(), at -> at != null && at.startsWith(root), Path::getParent)
+                .takeWhile(directory -> !built.contains(directory) && !built.contains(directory.resolve("Dockerfile")))
+                .anyMatch(directory -> Files.isRegularFile(directory.resolve("Dockerfile")));
     }
 
     private static boolean isDeployment(Path root, Path file) {

@@ -95,7 +95,7 @@ public record ReferenceStack(
                     plan,
                     revision,
                     revision.map(copy ->
-                            ChangedFiles.of(copy, inputs, run.report().reports().path())),
+                            ChangedFiles.of(copy, inputs, run.report().reports().path(), run.stack().builds())),
                     unpaired.removed());
         } catch (Problem invalid) {
             revision.ifPresent(GitRevision::close);

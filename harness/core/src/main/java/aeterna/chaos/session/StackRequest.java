@@ -1,5 +1,6 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.stackfile.ImageBuild;
 import aeterna.chaos.format.RunOption;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.OwnStack;
@@ -58,6 +59,10 @@ public record StackRequest(
     /** The existing cluster in which the stack runs; empty for a testbed. */
     Optional<CustomRequest.ClusterRequest> existingCluster() {
         return own.flatMap(CustomRequest::existingCluster);
+    }
+
+    List<ImageBuild> builds() {
+        return own.map(custom -> custom.file().build().builds()).orElse(List.of());
     }
 
     StackRequest within(Duration limit) {

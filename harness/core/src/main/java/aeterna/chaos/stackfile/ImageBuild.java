@@ -1,5 +1,7 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.yaml.FileText;
+import java.util.regex.Pattern;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +28,28 @@ public record ImageBuild(
         List<String> untracked,
         boolean ofRevision,
         boolean borrowed) {
+    private static final Pattern FROM = Pattern.compile("(?im)^\\s*FROM\\s+(?:--\\S+\\s+)*(\\S+)(?: +AS +(\\S+))?");
+    private static final Pattern DOWNLOADS =
+            Pattern.compile("(.*/)?(wheels|wheelhouse|node_modules|vendor|deps|downloads|\\.m2|\\.?venv)(/.*)?");
+
+    /** The images that its Dockerfile starts from, except those that an argument names. */
+    public List<String> baseImages() {
+        if (command.isPresent()) {
+            return List.of();
+        }
+        var stages = FROM.matcher(FileText.of(context.resolve(dockerfile))).results().toList();
+        return stages.stream()
+                .map(stage -> stage.group(1))
+                .filter(base -> !base.equals("scratch") && !base.contains("$")
+                        && stages.stream().noneMatch(stage -> base.equalsIgnoreCase(stage.group(2))))
+                .toList();
+    }
+
+    /** The untracked paths that are not evidently downloads, and so may have been compiled from the working tree. */
+    public List<String> possibleOutput() {
+        return untracked.stream().filter(path -> !DOWNLOADS.matcher(path).matches()).toList();
+    }
+
     /** The same build in a revision's copy of the sources. */
     public ImageBuild inRevision(Path otherContext, boolean ofOtherVersion) {
         return new ImageBuild(image, otherContext, dockerfile, target, args, command, untracked, true, ofOtherVersion);

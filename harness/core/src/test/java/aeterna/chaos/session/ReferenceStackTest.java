@@ -233,7 +233,24 @@ class ReferenceStackTest {
                                     "chart/templates/_helpers.tpl",
                                     "my site/stack.yaml",
                                     "my site/website.yaml"),
-                            List.of("chart/main.go", "src/application.yaml", "src/gone.py")));
+                            List.of("chart/main.go", "src/application.yaml", "src/gone.py"), List.of()));
+        }
+    }
+
+    @Test
+    void codeBelowADockerfileThatNoBuildUsesIsUnbuilt() throws IOException {
+        edit("stack.yaml", "clients:", "build: {nginx: {context: .., dockerfile: web/Dockerfile}}\nclients:");
+        for (var directory : List.of("web", "worker", ".devcontainer")) {
+            write(directory + "/Dockerfile", "FROM scratch");
+        }
+        commit(repository);
+        for (var file : List.of("web/a.py", "worker/src/b.py", ".devcontainer/c.sh", "lib/d.py", "Dockerfile.base")) {
+            write(file, "new");
+        }
+
+        try (var reference = read("HEAD", Map.of())) {
+            assertThat(reference.changes().orElseThrow().unbuilt())
+                    .containsExactlyInAnyOrder("worker/src/b.py", "Dockerfile.base");
         }
     }
 

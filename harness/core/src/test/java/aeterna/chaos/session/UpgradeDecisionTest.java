@@ -37,9 +37,11 @@ class UpgradeDecisionTest {
 
     private String worker = "acme/worker:TAG";
     private String build = "";
+    private String base = "scratch";
     private String tag = "1.0";
     private String name = "shop";
     private String command = "";
+    private List<String> unbuilt = List.of();
     private Map<String, String> releaseNames = Map.of();
     private Map<String, String> referenceNames = Map.of();
     private UpgradeMode mode = UpgradeMode.ROLL_BACK;
@@ -48,7 +50,8 @@ class UpgradeDecisionTest {
             String version, String stack, Map<String, String> named, Collection<String> otherBuilds, int replicas)
             throws IOException {
         var folder = Files.createDirectories(directory.resolve(version));
-        var written = Stream.of("acme/web:TAG", worker, "postgres:17")
+        Files.writeString(folder.resolve("Dockerfile"), "FROM golang:1.25 AS build\nFROM build\nFROM " + base);
+var written = Stream.of("acme/web:TAG", worker, "postgres:17")
                 .map(image -> image.replace("TAG", tag))
                 .toList();
         Files.writeString(
@@ -90,7 +93,7 @@ class UpgradeDecisionTest {
         var manifest = changed.matches("manifest|both|file");
         var files = new ChangedFiles(
                 manifest ? List.of("app.yaml") : List.of(),
-                changed.matches("code|both") ? List.of("main.go") : List.of());
+                changed.matches("code|both") ? List.of("main.go") : List.of(), unbuilt);
         return new VersionDifference(
                 version("release", name, releaseNames, List.of(otherBuilds), manifest ? 3 : 2),
                 version("reference", "shop", referenceNames, List.of(), 2),
@@ -140,6 +143,34 @@ class UpgradeDecisionTest {
         worker = image;
 
         assertThat(outcome("code", "acme/web")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', unproven", "', grafana/agent: none, postgres: none', tested"})
+    void codeOfADockerfileThatNoBuildUsesMayBeInAnyOtherImage(String marked, String expected) throws IOException {
+        build = "{acme/web: {run: x}" + marked + "}";
+        worker = "grafana/agent:7";
+        unbuilt = List.of("main.go");
+
+        assertThat(outcome("code", "acme/web")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"acme/base, unproven", "acme/base:3, unchanged", "scratch, unchanged"})
+    void aBaseImageWithAMovingTagMayHaveTheCode(String from, String expected) throws IOException {
+        build = "{acme/web: {context: .}, acme/worker: none, postgres: none}";
+        base = from;
+        unbuilt = List.of("main.go");
+
+        assertThat(outcome("code")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"target/app.jar, unproven", "wheels, unchanged"})
+    void compiledOutputFromTheWorkingTreeMakesBothBuildsAlike(String untracked, String expected) throws IOException {
+        build = "{acme/web: {context: ., untracked: " + untracked + "}, acme/worker: none}";
+
+        assertThat(outcome("code")).isEqualTo(expected);
     }
 
     @Test
