@@ -79,7 +79,7 @@ public final class ManifestValues {
                         values.add(() -> add(mask, object, content, path, text));
                     } else if (isName(path)) {
                         mask.allow(text);
-Stream.of(text.split("[/:@]", -1)).forEach(mask::allow);
+                        Stream.of(text.split("[/:@]", -1)).forEach(mask::allow);
                     }
                 });
             }

@@ -1,10 +1,8 @@
 package aeterna.chaos.session;
 
-import java.util.stream.Stream;
-import java.util.Set;
-import aeterna.chaos.stackfile.ImageBuild;
 import aeterna.chaos.custom.source.GitRevision;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.stackfile.ImageBuild;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,8 +10,10 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The files in which the working tree differs from a revision.

@@ -9,6 +9,7 @@ import aeterna.chaos.doctor.Headroom;
 import aeterna.chaos.doctor.Host;
 import aeterna.chaos.doctor.HostSpeedCheck;
 import aeterna.chaos.doctor.HostSpeedCheck.SpeedReport;
+import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.journal.Watcher;
@@ -43,7 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** The harness for one testbed: its provider, images, journal and watcher. */
-public final class Harness {
+public class Harness {
     private final Path home;
     private final String testbed;
     private final LocalTestbeds testbeds;
@@ -90,13 +91,30 @@ public final class Harness {
     }
 
     public StackPlan plan(StackRequest stack) {
+        return plan(stack, home);
+    }
+
+    /** The same with the built-in stack's manifests from another project directory. */
+    public StackPlan plan(StackRequest stack, Path project) {
         return Stacks.plan(
-                planContext, stack.flavours(), stack.own(), stack.experiments().map(ExperimentsRequest::file));
+                new PlanContext(project, planContext.images(), planContext.mode(), programs),
+                stack.flavours(),
+                stack.own(),
+                stack.experiments().map(ExperimentsRequest::file));
     }
 
     /** The plan of a custom stack, or of the built-in stack with those flavours if there is none. */
     public StackPlan plan(FlavourChoice flavours, Optional<CustomRequest> own) {
         return Stacks.plan(planContext, flavours, own, Optional.empty());
+    }
+
+    public Programs programs() {
+        return programs;
+    }
+
+    /** The user's cache directory. */
+    public Path cache() {
+        return BuildCache.of(environment).folder();
     }
 
     /** The parts of the harness that a plan needs. */
@@ -232,7 +250,7 @@ public final class Harness {
     }
 
     /** A watcher for this process. It is not started yet. */
-    public WatcherProcess watcher(Timekeeper time) {
+    public Watcher watcher(Timekeeper time) {
         return new WatcherProcess(home, testbed, watcherLog().file(), programs, time);
     }
 
@@ -242,7 +260,7 @@ public final class Harness {
     }
 
     /** The provider of the existing cluster that the request names, or else that of testbeds. */
-    Provider provider(StackRequest stack, Progress progress) {
+    public Provider provider(StackRequest stack, Progress progress) {
         return stack.own()
                 .flatMap(own -> own.existingCluster()
                         .map(cluster ->

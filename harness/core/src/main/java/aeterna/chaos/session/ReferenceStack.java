@@ -4,15 +4,12 @@ import aeterna.chaos.console.Console;
 import aeterna.chaos.custom.source.ChartDependencies;
 import aeterna.chaos.custom.source.GitRepository;
 import aeterna.chaos.custom.source.GitRevision;
-import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Image;
-import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.plan.StackPlan;
-import aeterna.chaos.process.Programs;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.wiring.RunRequest;
@@ -41,8 +38,7 @@ public record ReferenceStack(
         Set<String> removed)
         implements AutoCloseable {
     /** Throws a {@link Problem} if it is unknown or invalid, or cannot be compared with the release. */
-    public static ReferenceStack read(
-            RunRequest run, StackPlan release, Programs programs, Map<String, String> environment) {
+    public static ReferenceStack read(RunRequest run, StackPlan release, Harness harness) {
         var wanted = run.trials().against().orElseThrow();
         requireDeployable(run.stack());
         var chart = run.stack().flavours().chart();
@@ -60,8 +56,7 @@ public record ReferenceStack(
                 described
                         .map(path -> Files.isDirectory(path) ? path : path.getParent())
                         .orElse(run.home()),
-                programs,
-                environment);
+                harness);
         if (revision.isEmpty() && described.isEmpty()) {
             throw new Problem(
                     "--against names the file " + wanted.source() + ", but this run tests the built-in stack",
@@ -78,12 +73,7 @@ public record ReferenceStack(
                             : custom(run.stack(), wanted.source(), revision))
                     .orElseGet(() -> builtIn(run.stack(), home))
                     .withImages(wanted.images());
-            var context = Harness.of(run, programs, environment).planContext();
-            var plan = Stacks.plan(
-                    new PlanContext(home, context.images(), context.mode(), programs),
-                    request.flavours(),
-                    request.own(),
-                    request.experiments().map(ExperimentsRequest::file));
+            var plan = harness.plan(request, home);
             requireComparable(run, request, plan);
             var unpaired = UnpairedExperiments.of(run, release, plan);
             var inputs = Stream.of(run.stack(), request)
@@ -94,8 +84,11 @@ public record ReferenceStack(
                     request,
                     plan,
                     revision,
-                    revision.map(copy ->
-                            ChangedFiles.of(copy, inputs, run.report().reports().path(), run.stack().builds())),
+                    revision.map(copy -> ChangedFiles.of(
+                            copy,
+                            inputs,
+                            run.report().reports().path(),
+                            run.stack().builds())),
                     unpaired.removed());
         } catch (Problem invalid) {
             revision.ifPresent(GitRevision::close);
@@ -104,16 +97,12 @@ public record ReferenceStack(
     }
 
     /** Empty for a stack file or a chart. A revision comes first, because a program that is called main must not hide the branch. */
-    private static Optional<GitRevision> revision(
-            String source, Path within, Programs programs, Map<String, String> environment) {
+    private static Optional<GitRevision> revision(String source, Path within, Harness harness) {
         var isPath = new File(source).isFile() || new File(source, "Chart.yaml").isFile();
-        var repository = GitRepository.around(within, programs);
+        var repository = GitRepository.around(within, harness.programs());
         var commit = repository.flatMap(found -> found.commit(source));
         if (commit.isPresent()) {
-            return Optional.of(GitRevision.export(
-                    repository.orElseThrow(),
-                    commit.get(),
-                    BuildCache.of(environment).folder()));
+            return Optional.of(GitRevision.export(repository.orElseThrow(), commit.get(), harness.cache()));
         }
         if (isPath) {
             return Optional.empty();

@@ -1,12 +1,12 @@
 package aeterna.chaos.session;
 
-import aeterna.chaos.stackfile.ImageBuild;
 import aeterna.chaos.format.RunOption;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stackfile.ImageBuild;
 import aeterna.chaos.stackfile.StackFile;
 import java.nio.file.Path;
 import java.time.Duration;

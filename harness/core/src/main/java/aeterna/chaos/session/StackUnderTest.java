@@ -2,20 +2,18 @@ package aeterna.chaos.session;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.Journal;
+import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.process.Programs;
 import aeterna.chaos.run.StopConditions;
 import aeterna.chaos.session.parts.GracefulEnd;
 import aeterna.chaos.session.testbed.TestbedRepair;
-import aeterna.chaos.session.testbed.WatcherProcess;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.verdict.trial.TrialAttempts;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.workload.RunLedger;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -26,7 +24,7 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
     private final Progress progress;
     private final Consumer<String> output;
     private final TestbedSetup setup;
-    private final WatcherProcess watcher;
+    private final Watcher watcher;
     private final Journal journal;
     private final TestbedRepair repair;
     private final RunLedger ledger = new RunLedger();
@@ -36,16 +34,11 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
 
     /** Validates the stack. Nothing is created before {@link #deploy}. */
     public StackUnderTest(
-            RunRequest request,
-            Programs programs,
-            Map<String, String> environment,
-            Timekeeper time,
-            Progress progress,
-            Consumer<String> output) {
+            RunRequest request, Harness harness, Timekeeper time, Progress progress, Consumer<String> output) {
         this.request = request;
         this.time = time;
         this.progress = progress;
-        var harness = Harness.of(request, programs, environment);
+
         setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, output);
         Optional.ofNullable(Long.getLong("chaos.launched"))
                 .map(Instant::ofEpochSecond)

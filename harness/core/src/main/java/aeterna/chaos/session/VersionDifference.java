@@ -54,7 +54,8 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
         var code = changes.map(ChangedFiles::code).orElse(List.of());
         var unbuilt = changes.map(ChangedFiles::unbuilt).orElse(List.of());
         var suspects = shared.stream()
-                .filter(image -> !unbuilt.isEmpty() || origins.built().containsKey(image)
+                .filter(image -> !unbuilt.isEmpty()
+                        || origins.built().containsKey(image)
                         || origins.named().containsKey(image)
                         || reference.origins().named().containsKey(image)
                         || ((changes.isEmpty() || !code.isEmpty()) && hasMovingTag(image))
@@ -67,14 +68,18 @@ record VersionDifference(ResolvedVersion release, ResolvedVersion reference, Opt
             return Optional.of(changed + "both versions have one build of " + Words.first(NAMED, suspects));
         }
         for (var build : release.request().builds()) {
-            var moving = build.baseImages().stream().filter(VersionDifference::hasMovingTag).toList();
+            var moving = build.baseImages().stream()
+                    .filter(VersionDifference::hasMovingTag)
+                    .toList();
             if (!unbuilt.isEmpty() && !moving.isEmpty()) {
                 return Optional.of(Words.first(NAMED, unbuilt) + " changed, but both versions start from one build of "
                         + Words.first(NAMED, moving) + ", which needs a version tag or a stage of its own");
             }
-            if (!code.isEmpty() && rebuilt().isEmpty() && !build.possibleOutput().isEmpty()) {
-                return Optional.of(changed + "both versions have the working tree's " + Words.first(NAMED, build.possibleOutput())
-                        + ", which must be compiled within the build");
+            if (!code.isEmpty()
+                    && rebuilt().isEmpty()
+                    && !build.possibleOutput().isEmpty()) {
+                return Optional.of(changed + "both versions have the working tree's "
+                        + Words.first(NAMED, build.possibleOutput()) + ", which must be compiled within the build");
             }
         }
         if (undeclared && !code.isEmpty()) {

@@ -1,12 +1,12 @@
 package aeterna.chaos.stackfile;
 
 import aeterna.chaos.yaml.FileText;
-import java.util.regex.Pattern;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * An entry of {@code build}: how one image is built from the repository.
@@ -37,17 +37,21 @@ public record ImageBuild(
         if (command.isPresent()) {
             return List.of();
         }
-        var stages = FROM.matcher(FileText.of(context.resolve(dockerfile))).results().toList();
+        var stages =
+                FROM.matcher(FileText.of(context.resolve(dockerfile))).results().toList();
         return stages.stream()
                 .map(stage -> stage.group(1))
-                .filter(base -> !base.equals("scratch") && !base.contains("$")
+                .filter(base -> !base.equals("scratch")
+                        && !base.contains("$")
                         && stages.stream().noneMatch(stage -> base.equalsIgnoreCase(stage.group(2))))
                 .toList();
     }
 
     /** The untracked paths that are not evidently downloads, and so may have been compiled from the working tree. */
     public List<String> possibleOutput() {
-        return untracked.stream().filter(path -> !DOWNLOADS.matcher(path).matches()).toList();
+        return untracked.stream()
+                .filter(path -> !DOWNLOADS.matcher(path).matches())
+                .toList();
     }
 
     /** The same build in a revision's copy of the sources. */

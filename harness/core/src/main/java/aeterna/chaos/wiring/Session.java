@@ -25,6 +25,7 @@ import aeterna.chaos.rounds.Rounds;
 import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.session.FixTrials;
+import aeterna.chaos.session.Harness;
 import aeterna.chaos.session.PatchedStack;
 import aeterna.chaos.session.ReferenceStack;
 import aeterna.chaos.session.RunGate;
@@ -58,8 +59,8 @@ import org.apache.commons.lang3.function.FailableRunnable;
 
 /** One run. It gives each scenario a steady stack and a runner, and writes one history and one report for all of them. */
 public final class Session {
-    private final Timekeeper time = Timekeeper.system();
-    private final long began = time.nanos();
+    private final Timekeeper time;
+    private final long began;
     private final FixTrials fixes = new FixTrials();
     private final RunRequest request;
     private final Console console;
@@ -76,14 +77,16 @@ public final class Session {
     private final UpgradeRun upgrade;
 
     /** Reads the input files, so that a mistake is reported before anything is created. */
-    private Session(RunRequest request, Programs programs, Map<String, String> environment) {
+    private Session(RunRequest request, Harness harness, Console console, Timekeeper time) {
+        this.time = time;
+        began = time.nanos();
         this.request = request;
         var trials = request.trials();
-        console = Console.ofSystem(request.commandOptions());
+        this.console = console;
         // A dry run prints only the targets, and the command does that.
         progress = trials.dryRun() ? Progress.none() : new ConsoleProgress(console, time);
         end = new GracefulEnd(console.err());
-        tested = new StackUnderTest(request, programs, environment, time, progress, console.out()::println);
+        tested = new StackUnderTest(request, harness, time, progress, console.out()::println);
         versions = new StackVersions(tested, end, time, progress, console::warn);
         reporter = new RunReporter(request.home());
         record = new RunRecord(request, tested, time);
@@ -103,12 +106,21 @@ public final class Session {
         runs = new ScenarioRuns(request, tested, versions, record, runProgress, end, console, time);
         upgrade = new UpgradeRun(request, tested, versions, record, runs, console, () -> time.since(began), time);
         RememberedKeys.install();
-        reference = trials.against().map(any -> ReferenceStack.read(request, plan(), programs, environment));
+        reference = trials.against().map(any -> ReferenceStack.read(request, plan(), harness));
     }
 
     /** Finds or creates the testbed, and deploys the stack on it. */
     public static Session open(RunRequest request, Programs programs, Map<String, String> environment) {
-        var session = new Session(request, programs, environment);
+        return open(
+                request,
+                Harness.of(request, programs, environment),
+                Console.ofSystem(request.commandOptions()),
+                Timekeeper.system());
+    }
+
+    /** The same with other surroundings. */
+    public static Session open(RunRequest request, Harness harness, Console console, Timekeeper time) {
+        var session = new Session(request, harness, console, time);
         try {
             session.begin();
         } catch (RuntimeException failed) {

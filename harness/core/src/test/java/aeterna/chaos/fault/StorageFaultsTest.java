@@ -3,7 +3,6 @@ package aeterna.chaos.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Map;
 import aeterna.chaos.cluster.Disks.Canary;
 import aeterna.chaos.cluster.Disks.DataMount;
 import aeterna.chaos.cluster.Prober.Reached;
@@ -27,6 +26,7 @@ import aeterna.chaos.run.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -62,8 +62,8 @@ class StorageFaultsTest {
     }
 
     private void mount(String pod, String path, Optional<Disk> disk, Duration idle) {
-        world.disks.otherMounts.add(
-                new DataMount(world.parts("aeterna", pod).orElseThrow().uid(), path, disk, Optional.of(idle), path.equals("/keys")));
+        world.disks.otherMounts.add(new DataMount(
+                world.parts("aeterna", pod).orElseThrow().uid(), path, disk, Optional.of(idle), path.equals("/keys")));
     }
 
     private static void assertVoid(Result result, Reason reason, String because) {

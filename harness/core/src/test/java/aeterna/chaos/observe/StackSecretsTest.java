@@ -2,11 +2,11 @@ package aeterna.chaos.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.yaml.Yaml;
-import java.util.function.Consumer;
 import aeterna.chaos.cluster.state.Subscription;
-import java.util.Set;
 import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class StackSecretsTest {

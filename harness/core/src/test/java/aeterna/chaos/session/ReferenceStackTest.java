@@ -117,7 +117,8 @@ class ReferenceStackTest {
                 List.of(),
                 List.of());
         var environment = Map.of("XDG_CACHE_HOME", cache.toString());
-        return ReferenceStack.read(run, Harness.of(run, programs, environment).plan(wanted), programs, environment);
+        var harness = Harness.of(run, programs, environment);
+        return ReferenceStack.read(run, harness.plan(wanted), harness);
     }
 
     private StackContents contents(String source) {
@@ -233,7 +234,8 @@ class ReferenceStackTest {
                                     "chart/templates/_helpers.tpl",
                                     "my site/stack.yaml",
                                     "my site/website.yaml"),
-                            List.of("chart/main.go", "src/application.yaml", "src/gone.py"), List.of()));
+                            List.of("chart/main.go", "src/application.yaml", "src/gone.py"),
+                            List.of()));
         }
     }
 

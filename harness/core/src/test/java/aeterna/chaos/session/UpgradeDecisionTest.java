@@ -51,7 +51,7 @@ class UpgradeDecisionTest {
             throws IOException {
         var folder = Files.createDirectories(directory.resolve(version));
         Files.writeString(folder.resolve("Dockerfile"), "FROM golang:1.25 AS build\nFROM build\nFROM " + base);
-var written = Stream.of("acme/web:TAG", worker, "postgres:17")
+        var written = Stream.of("acme/web:TAG", worker, "postgres:17")
                 .map(image -> image.replace("TAG", tag))
                 .toList();
         Files.writeString(
@@ -93,7 +93,8 @@ var written = Stream.of("acme/web:TAG", worker, "postgres:17")
         var manifest = changed.matches("manifest|both|file");
         var files = new ChangedFiles(
                 manifest ? List.of("app.yaml") : List.of(),
-                changed.matches("code|both") ? List.of("main.go") : List.of(), unbuilt);
+                changed.matches("code|both") ? List.of("main.go") : List.of(),
+                unbuilt);
         return new VersionDifference(
                 version("release", name, releaseNames, List.of(otherBuilds), manifest ? 3 : 2),
                 version("reference", "shop", referenceNames, List.of(), 2),

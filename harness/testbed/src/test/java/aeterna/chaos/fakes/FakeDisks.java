@@ -59,7 +59,11 @@ public final class FakeDisks implements Disks {
                 .filter(pod ->
                         mountsData && nodes.contains(pod.node()) && pod.owner().matches("(StatefulSet|Cluster)/.*"))
                 .forEach(pod -> mounts.add(new DataMount(
-                        pod.uid(), "/data", on(List.of(pod.node())).stream().findFirst(), Optional.of(Duration.ZERO), false)));
+                        pod.uid(),
+                        "/data",
+                        on(List.of(pod.node())).stream().findFirst(),
+                        Optional.of(Duration.ZERO),
+                        false)));
         return new DiskLayout(on(nodes), mounts);
     }
 

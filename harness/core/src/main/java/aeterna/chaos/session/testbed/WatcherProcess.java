@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Runs the watcher in a separate JVM, and restarts it if it has exited. After {@link #close} the watcher rolls back any active fault
  * and exits. Thread-safe.
  */
-public final class WatcherProcess implements Watcher, AutoCloseable {
+public final class WatcherProcess implements Watcher {
     private static final Duration START = Duration.ofSeconds(60);
 
     /** The watcher is mostly idle, so it needs little memory and no optimizing compiler. */
@@ -57,7 +57,7 @@ public final class WatcherProcess implements Watcher, AutoCloseable {
         this.time = time;
     }
 
-    /** Starts the watcher without waiting until it is ready. */
+    @Override
     public synchronized void start() {
         if (running == null || !running.alive()) {
             watching = false;

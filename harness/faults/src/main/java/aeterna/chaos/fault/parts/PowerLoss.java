@@ -98,7 +98,8 @@ public final class PowerLoss {
                     if (mount.hasKeys() || !isBesideVolume(mount, own)) {
                         data.add(new Injected.SparedData(
                                 pod.workload(),
-                                !mount.hasKeys() && Set.of("Deployment", "DaemonSet").contains(pod.controllerKind()),
+                                !mount.hasKeys()
+                                        && Set.of("Deployment", "DaemonSet").contains(pod.controllerKind()),
                                 mount.path()));
                     }
                 }

@@ -51,7 +51,11 @@ public final class NodeDisks implements Disks {
                                 Duration.ofMillis(mount.get("idle_millis").asLong()))
                         .filter(time -> !time.isNegative());
                 mounts.add(new DataMount(
-                        mount.get("pod").asString(), mount.get("path").asString(), disk, idle, mount.get("has_keys").asBoolean()));
+                        mount.get("pod").asString(),
+                        mount.get("path").asString(),
+                        disk,
+                        idle,
+                        mount.get("has_keys").asBoolean()));
             }
         }
         return new DiskLayout(disks, mounts);
