@@ -99,9 +99,7 @@ class LayersTest {
     /** A released type cannot move to the package of its parts, so it counts as a member of that package. */
     private static final Map<String, String> BELONGS_TO = Map.of(
             "wiring.Session", "session",
-            "wiring.RunRequest", "session",
-            "client.TemplateEndpoint", "client.http",
-            "client.ExpectedAnswer", "client.http");
+            "wiring.RunRequest", "session");
 
     private static JavaClasses harness;
 

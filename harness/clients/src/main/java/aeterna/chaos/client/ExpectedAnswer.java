@@ -1,17 +1,14 @@
 package aeterna.chaos.client;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.client.http.HttpOnce;
-import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
  * What an HTTP answer must look like to count as served: {@code ExpectedAnswer.status(200).containing("pong")}.
  *
  * @param status the status code; 0 for any 2xx
- * @param body text that the body must contain; empty for any body. For a write, {@link TemplateEndpoint#ID} stands for the key
+ * @param body text that the body must contain; empty for any body. For a write, {@code ${id}} stands for the key
  */
 @API(status = STABLE)
 public record ExpectedAnswer(int status, String body) {
@@ -33,16 +30,5 @@ public record ExpectedAnswer(int status, String body) {
     /** The same status, with a body that contains the text. */
     public ExpectedAnswer containing(String text) {
         return new ExpectedAnswer(status, text);
-    }
-
-    /** What is wrong with an answer; empty when it is as expected. */
-    @API(status = INTERNAL)
-    public Optional<String> mismatch(int code, String text, String key) {
-        if (status == 0 ? code / 100 != 2 : code != status) {
-            return Optional.of((status == 0 ? "" : "expected status " + status + ", got ") + HttpOnce.said(code, text));
-        }
-        return text.contains(Placeholder.fill(body, key))
-                ? Optional.empty()
-                : Optional.of("expected '" + body + "' in the body, got " + HttpOnce.said(code, text));
     }
 }

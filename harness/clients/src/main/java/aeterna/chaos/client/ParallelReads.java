@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads keys back with one request for each. */
 public final class ParallelReads {
-    static final int DEFAULT_CONCURRENCY = 32;
+    public static final int DEFAULT_CONCURRENCY = 32;
 
     /**
      * When no answer arrives for a while, one more request is put in flight, so that the limit is reached after this much silence in all.

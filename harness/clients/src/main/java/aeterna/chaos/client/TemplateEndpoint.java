@@ -3,50 +3,22 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.client.http.HttpConversation;
-import aeterna.chaos.client.http.HttpOnce;
-import aeterna.chaos.client.http.HttpPlan;
-import aeterna.chaos.client.http.HttpReadBack;
-import aeterna.chaos.client.http.HttpRecords;
-import aeterna.chaos.client.http.HttpStep;
-import aeterna.chaos.client.http.HttpTransport;
-import aeterna.chaos.client.http.HttpUser;
-import aeterna.chaos.client.http.MeasuredLogins;
-import aeterna.chaos.client.http.UsualAnswers;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Predicate;
-import okhttp3.HttpUrl;
 import org.apiguardian.api.API;
 
 /** An HTTP endpoint whose write and read-back requests are templates. It neither retries nor follows redirects. */
 @API(status = STABLE)
-public final class TemplateEndpoint implements CustomEndpoint {
+public final class TemplateEndpoint implements CustomEndpoint, ForwardingEndpoint {
     /** Stands for the written value in paths and bodies. */
     public static final String ID = "${id}";
 
-    /** A read-back is not measured, and a server answers more slowly while many keys are asked for. */
-    private static final Duration READ_BACK = Duration.ofSeconds(20);
-
-    private final String name;
-    private final HttpPlan plan;
-    private final Duration timeout;
-    private final HttpTransport transport;
-
-    private final HttpUser user;
-    private final UsualAnswers usual = new UsualAnswers();
-    private final Optional<HttpRecords> records;
-    private final Optional<HttpReadBack> readBack;
-    private final Timekeeper time;
-    private volatile boolean proven;
-
-    /** Present from the end of the baseline until the clients close. */
-    private Optional<Timekeeper.Repeating> measuredLogins = Optional.empty();
+    private final Implementation delegate;
 
     /** @param address such as {@code http://127.0.0.1:30800} */
     public TemplateEndpoint(String name, String address, Dialogue dialogue) {
@@ -55,21 +27,32 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
     /** @param deadline the client's deadline: steady checks wait at least that long for an answer */
     public TemplateEndpoint(String name, String address, Dialogue dialogue, Duration deadline) {
-        this(name, address, HttpPlan.of(dialogue), deadline, HttpTransport.PLAIN, Timekeeper.system());
+        delegate = ServiceLoader.load(Factory.class, Factory.class.getClassLoader())
+                .findFirst()
+                .orElseThrow()
+                .create(name, address, dialogue, deadline);
     }
 
+    /** The package {@code client.http} provides it as a service, because that package depends on this one. */
     @API(status = INTERNAL)
-    public TemplateEndpoint(
-            String name, String address, HttpPlan plan, Duration deadline, HttpTransport transport, Timekeeper time) {
-        this.time = time;
-        this.name = name;
-        this.plan = plan;
-        this.transport = transport;
+    public interface Factory {
+        Implementation create(String name, String address, Dialogue dialogue, Duration deadline);
+    }
 
-        timeout = Timeouts.question(deadline);
-        user = new HttpUser(plan, HttpUrl.get(address), transport, timeout, time, usual);
-        records = plan.read().map(any -> new HttpRecords(plan, usual, Timeouts.longer(READ_BACK, deadline), time));
-        readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions(), time, usual));
+    /** Sends the requests. Its only checked exceptions are those of I/O. */
+    @API(status = INTERNAL)
+    public interface Implementation extends CustomEndpoint {
+        @Override
+        ClientSession open(Op.Connection connection);
+
+        @Override
+        Map<String, Integer> storedKeys(String prefix) throws IOException;
+
+        @Override
+        Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency) throws IOException;
+
+        @Override
+        boolean has(String key) throws IOException;
     }
 
     /**
@@ -137,250 +120,64 @@ public final class TemplateEndpoint implements CustomEndpoint {
     }
 
     @Override
-    public ClientSession open(Op.Connection connection) {
-        return new TemplateSession(new HttpOnce(connection, transport), usual);
+    @API(status = INTERNAL)
+    public Endpoint delegate() {
+        return delegate;
     }
 
-    /** The answers to steady checks are no baseline, because they include those of a service that is still starting. */
-    private TemplateSession forCheck() {
-        return new TemplateSession(new HttpOnce(Op.Connection.NEW, transport), new UsualAnswers());
+    @Override
+    public ClientSession open(Op.Connection connection) {
+        return delegate.open(connection);
     }
 
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
-        return storedKeys(prefix, key -> true, ParallelReads.DEFAULT_CONCURRENCY);
+        return delegate.storedKeys(prefix);
     }
 
-    /** A key that was found once is not asked for again. */
     @Override
     public Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency)
             throws IOException {
-        try (var http = HttpOnce.forReadBack(transport)) {
-            return readBack.isPresent()
-                    ? readBack.get().storedKeys(source(user, http), prefix, wanted, concurrency)
-                    : Map.of();
-        }
+        return delegate.storedKeys(prefix, wanted, concurrency);
+    }
+
+    @Override
+    public Reply ping() {
+        return delegate.ping();
     }
 
     @Override
     @API(status = INTERNAL)
     public boolean has(String key) throws IOException {
-        try (var http = HttpOnce.forReadBack(transport)) {
-            return readBack.isPresent() && readBack.get().names(source(user, http), key);
-        }
+        return delegate.has(key);
     }
 
-    /** The first proof reads after a new login. Data that only its own session can see would look lost after each renewal. */
     @Override
     @API(status = INTERNAL)
     public Reply prove(String written, String neverWritten) {
-        try (var session = forCheck()) {
-            var error = session.write(written, timeout).error();
-            if (!error.isEmpty()) {
-                return Reply.fail(plan.named("write") + " failed: " + error);
-            }
-        }
-        if (!proven) {
-            user.logOut();
-        }
-        return confirm(written, neverWritten);
+        return delegate.prove(written, neverWritten);
     }
 
     @Override
     @API(status = INTERNAL)
     public Reply confirm(String written, String neverWritten) {
-        try (var http = HttpOnce.forReadBack(transport)) {
-            var reply = readBack.isPresent()
-                    ? readBack.get().confirm(source(user, http), written, neverWritten)
-                    : Reply.fail(NOT_FOUND);
-            if (reply.error().isEmpty() && !proven) {
-                reply = records.orElseThrow()
-                        .mistake(source(user, http), written)
-                        .map(Reply::fail)
-                        .orElse(reply);
-                proven = reply.error().isEmpty();
-            }
-            return reply;
-        } catch (IOException unread) {
-            return Reply.fail(String.valueOf(unread.getMessage()));
-        }
+        return delegate.confirm(written, neverWritten);
     }
 
     @Override
     @API(status = INTERNAL)
     public Duration timeout() {
-        return timeout;
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public String describe(ClientOperation operation) {
-        var step =
-                switch (operation) {
-                    case READ -> Optional.<HttpStep>empty();
-                    case READ_KEY -> plan.read().map(HttpPlan.RecordRead::request);
-                    case WRITE, UNCHECKED_WRITE -> plan.write().stream().reduce((earlier, later) -> later);
-                };
-        return transport.redaction().of(step.map(HttpStep::toString).orElseGet(plan::toString));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public EndpointTraits traits() {
-        return new EndpointTraits(
-                EndpointTraits.DEFAULT.maxInFlight(), true, plan.savedForRead().isEmpty() ? "" : SavedValues.CAVEAT);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<SavedValues> savedValues() {
-        return records.map(HttpRecords::saved);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<KeyLookup> lookup() {
-        return lookupAs(user);
+        return delegate.timeout();
     }
 
     @Override
     @API(status = INTERNAL)
     public Optional<KeyLookup> lookupAt(String address) {
-        return lookupAs(user.at(HttpUrl.get(transport.url(address))));
-    }
-
-    private Optional<KeyLookup> lookupAs(HttpUser reader) {
-        return readBack.map(back -> keys -> {
-            try (var http = HttpOnce.forReadBack(transport)) {
-                var found = back.find(source(reader, http), keys);
-                // A pod that does not know the session may hide the user's records.
-                return found.containsValue(false) && reader.dropForeignSession()
-                        ? back.find(source(reader, http), keys)
-                        : found;
-            }
-        });
-    }
-
-    /** All sessions share what the endpoint has learned, so only the first call has an effect. */
-    private synchronized void beginMeasuring(ClientNotices notices) {
-        if (measuredLogins.isEmpty()) {
-            usual.endBaseline(notices);
-            records.ifPresent(HttpRecords::endBaseline);
-            measuredLogins = Optional.of(
-                    plan.login().isEmpty() ? () -> {} : MeasuredLogins.start(user, plan.loginEvery(), time, notices));
-        }
-    }
-
-    private synchronized void endMeasuring() {
-        measuredLogins.ifPresent(Timekeeper.Repeating::close);
-        measuredLogins = Optional.empty();
-        usual.endExperiment();
-        records.ifPresent(HttpRecords::endExperiment);
-    }
-
-    private HttpRecords.RecordSource source(HttpUser reader, HttpOnce http) {
-        return (key, saved, within) ->
-                reader.send(http, List.of(plan.read().orElseThrow().request()), key, saved, within);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public void forget(String prefix) {
-        readBack.ifPresent(reader -> reader.forget(prefix));
-    }
-
-    @Override
-    public Reply ping() {
-        try (var session = forCheck()) {
-            var reply = session.read(timeout);
-            // The service is up, and waiting would not shrink its answer. The warm-up reports it as a bad request.
-            return session.http.gotOversizedSuccess() ? Reply.ok("", 0) : reply;
-        }
+        return delegate.lookupAt(address);
     }
 
     @Override
     public String toString() {
-        return name;
-    }
-
-    private final class TemplateSession implements ClientSession {
-        private final HttpOnce http;
-        private final UsualAnswers baseline;
-
-        /** These reads are not measured, so they must not use up the broken connections of those that are. */
-        private final HttpOnce firstReads = new HttpOnce(Op.Connection.REUSED, transport);
-
-        private volatile boolean measuring;
-
-        TemplateSession(HttpOnce http, UsualAnswers baseline) {
-            this.http = http;
-            this.baseline = baseline;
-        }
-
-        @Override
-        public Reply write(String key, Duration within) {
-            var written = records.orElseThrow(() -> new IllegalStateException(name + " defines no write request"));
-            written.sent(key);
-            var sent = user.send(http, plan.write(), key, Map.of(), within);
-            var reply = compared(UsualAnswers.AnswerKind.WRITE, plan.write(), sent);
-            if (reply.outcome() == Op.Outcome.OK) {
-                written.acknowledged(key, sent.values().values());
-                if (baseline.equals(usual)) {
-                    written.track(source(user, firstReads), key, within);
-                }
-            }
-            return reply;
-        }
-
-        @Override
-        public Optional<LocalPorts> localPorts() {
-            return Optional.of(http.localPorts());
-        }
-
-        @Override
-        public Reply writeUnchecked(String key, Duration within) {
-            return compared(
-                    UsualAnswers.AnswerKind.WRITE, plan.write(), user.send(http, plan.write(), key, Map.of(), within));
-        }
-
-        @Override
-        public Reply readKey(String key, Duration within) {
-            var written = records.orElseThrow();
-            return written.readable(key)
-                    ? written.read(source(user, http), key, within).ofRead()
-                    : read(within);
-        }
-
-        @Override
-        public Reply read(Duration within) {
-            var poll = plan.poll();
-            return compared(UsualAnswers.AnswerKind.POLL, poll, user.send(http, poll, "", Map.of(), within))
-                    .ofRead();
-        }
-
-        private Reply compared(UsualAnswers.AnswerKind kind, List<HttpStep> steps, HttpConversation sent) {
-            if (sent.reply().outcome() != Op.Outcome.OK) {
-                return sent.reply();
-            }
-            return baseline.mismatch(kind, steps.get(steps.size() - 1), sent)
-                    .map(Reply::unknown)
-                    .orElse(sent.reply());
-        }
-
-        @Override
-        public void endBaseline(ClientNotices notices) {
-            measuring = true;
-            beginMeasuring(notices);
-        }
-
-        @Override
-        public void close() {
-            if (measuring) {
-                measuring = false;
-                endMeasuring();
-            }
-            http.close();
-            firstReads.close();
-        }
+        return delegate.toString();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * What all clients share: endpoints, replies, TLS and the interface of a protocol. Each protocol has a subpackage, but its released types
+ * What all clients share: endpoints, replies, TLS and the interface of a protocol. Each protocol has a subpackage, but the types of the API
  * stay here. Only types annotated with {@code @API} are public API.
  */
 package aeterna.chaos.client;

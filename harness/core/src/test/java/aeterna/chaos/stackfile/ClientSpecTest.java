@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.ExpectedAnswer;
-import aeterna.chaos.client.TemplateEndpoint;
+import aeterna.chaos.client.http.HttpPlanEndpoint;
 import aeterna.chaos.client.http.HttpStep;
 import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.client.protocol.TestClients;
@@ -60,7 +60,7 @@ class ClientSpecTest {
         try (var server = new MockWebServer()) {
             server.start();
             server.enqueue(new MockResponse.Builder().build());
-            try (var session = new TemplateEndpoint(
+            try (var session = new HttpPlanEndpoint(
                             "form",
                             server.url("/").toString(),
                             TestClients.plan(form),

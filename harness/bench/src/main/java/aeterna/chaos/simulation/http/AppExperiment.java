@@ -4,7 +4,7 @@ import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.ForwardingEndpoint;
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Replicas;
-import aeterna.chaos.client.TemplateEndpoint;
+import aeterna.chaos.client.http.HttpPlanEndpoint;
 import aeterna.chaos.client.http.HttpPlanKeys;
 import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.custom.connect.ClientSecrets;
@@ -44,7 +44,7 @@ public final class AppExperiment {
                         (namespace, name) -> Map.of("username", "ada", "password", "tulips-in-May"), "shop", client)
                 .endpoint(AppServer.PODS.get(0));
         var transport = new HttpTransport(Optional.empty(), false, new Redaction(spec.secrets()), Optional.of(server));
-        var http = new TemplateEndpoint(
+        var http = new HttpPlanEndpoint(
                 "user",
                 transport.url(spec.address()),
                 HttpPlanKeys.plan(spec, client.arguments()),
@@ -71,7 +71,7 @@ public final class AppExperiment {
                 HistoryFile.discarding());
     }
 
-    private record ReplicatedApp(TemplateEndpoint delegate) implements ForwardingEndpoint {
+    private record ReplicatedApp(HttpPlanEndpoint delegate) implements ForwardingEndpoint {
         @Override
         public Optional<Replicas> replicas() {
             var pods = AppServer.PODS.stream()

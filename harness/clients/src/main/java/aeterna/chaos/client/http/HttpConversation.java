@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import okhttp3.HttpUrl;
 
 /** A series of requests that share cookies and saved values, such as one login or one write. Not thread-safe. */
-public final class HttpConversation {
+final class HttpConversation {
     /** Bounds the memory that a capture can take for each key. */
     static final int LONGEST_VALUE = 16_384;
 

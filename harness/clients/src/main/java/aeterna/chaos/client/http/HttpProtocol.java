@@ -8,7 +8,6 @@ import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.client.ServicePort;
-import aeterna.chaos.client.TemplateEndpoint;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
@@ -128,7 +127,7 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
         var keys = new ArrayList<>(keys());
         keys.addAll(List.of(ClientKeys.SECRET, ClientKeys.CONFIG_MAP, ClientKeys.CREDENTIALS_FROM));
         keys.addAll(List.of(ClientKeys.EXPIRY, ClientHeader.HEADERS));
-        return new TemplateEndpoint(
+        return new HttpPlanEndpoint(
                 client.name(),
                 transport.url(client.address()),
                 HttpPlanKeys.plan(client, client.read(keys)),

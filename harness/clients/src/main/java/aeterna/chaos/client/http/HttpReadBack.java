@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
 /** Reads keys back over HTTP with one request for each. A pass that fails or is interrupted resumes at the next call. Thread-safe. */
-public final class HttpReadBack {
+final class HttpReadBack {
     /** How many of a client's first writes show what one stored copy looks like. They are from before the fault. */
     private static final int SAMPLE = 3;
 

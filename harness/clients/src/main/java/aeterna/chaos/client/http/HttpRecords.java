@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Reads single records over HTTP, and decides what each response means. Thread-safe. */
-public final class HttpRecords {
+final class HttpRecords {
     /** The pause before a second attempt to read a new record. */
     private static final Duration REPLICATION = Duration.ofSeconds(2);
 

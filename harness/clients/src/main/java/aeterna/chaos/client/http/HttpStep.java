@@ -45,7 +45,7 @@ public record HttpStep(
             if (usualStatus && got.status() < 500 && got.status() != 429) {
                 return Optional.empty();
             }
-            return answer.mismatch(got.status(), got.body(), key)
+            return statusOrBodyMismatch(got, key)
                     .or(() -> without.filter(text -> got.body().contains(Placeholder.fill(text, key)))
                             .map(text -> "expected no '" + text + "' in the body, got "
                                     + HttpOnce.said(got.status(), got.body())))
@@ -55,6 +55,18 @@ public record HttpStep(
                             .findFirst()
                             .map(header -> "expected '" + header.getValue() + "' in the header " + header.getKey()
                                     + ", got " + got.brief()));
+        }
+
+        private Optional<String> statusOrBodyMismatch(HttpAnswer got, String key) {
+            var status = answer.status();
+            if (status == 0 ? got.status() / 100 != 2 : got.status() != status) {
+                return Optional.of((status == 0 ? "" : "expected status " + status + ", got ")
+                        + HttpOnce.said(got.status(), got.body()));
+            }
+            return got.body().contains(Placeholder.fill(answer.body(), key))
+                    ? Optional.empty()
+                    : Optional.of("expected '" + answer.body() + "' in the body, got "
+                            + HttpOnce.said(got.status(), got.body()));
         }
     }
 
@@ -66,8 +78,9 @@ public record HttpStep(
                 body,
                 Map.of(),
                 Map.of(),
-                Optional.of(new ResponseCheck(expected, Optional.empty(), Map.of()))
-                        .filter(any -> !expected.equals(ExpectedAnswer.SUCCESS)),
+                expected.equals(ExpectedAnswer.SUCCESS)
+                        ? Optional.empty()
+                        : Optional.of(new ResponseCheck(expected, Optional.empty(), Map.of())),
                 Map.of());
     }
 

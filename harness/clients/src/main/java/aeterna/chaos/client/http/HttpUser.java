@@ -20,7 +20,7 @@ import java.util.function.Function;
 import okhttp3.HttpUrl;
 
 /** Sends a client's requests to one address, and logs in when that is necessary. Thread-safe. */
-public final class HttpUser {
+final class HttpUser {
     /** No session expires this early, so the rejection of a younger one is a failed request. */
     private static final Duration SHORTEST_SESSION = Duration.ofSeconds(10);
 

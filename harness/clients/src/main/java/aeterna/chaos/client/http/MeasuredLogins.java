@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.apache.commons.lang3.ObjectUtils;
 
 /** Logs in now and then, because the client's own session keeps working when nobody else can get one. */
-public final class MeasuredLogins {
+final class MeasuredLogins {
     private static final Duration TICK = Duration.ofMillis(500);
 
     /** The delay of the first login, and of the first retry. Each further retry waits twice as long. */
