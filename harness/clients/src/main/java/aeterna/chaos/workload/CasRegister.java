@@ -43,13 +43,13 @@ public final class CasRegister implements Workload {
 
     /** Four processes that each send ten operations per second to a PostgreSQL or Redis endpoint. */
     public static Workload through(Endpoint endpoint) {
-        return new CasRegister(RegisterClient.of(endpoint, Clients.DEFAULT_DEADLINE), RunningProcesses.INTERVAL);
+        return new CasRegister(RegisterClient.of(endpoint, Clients.DEFAULT_DEADLINE), RunningRegisters.INTERVAL);
     }
 
     @Override
     @API(status = INTERNAL)
     public Running start(Timekeeper time, Recorder recorder) {
-        return RunningProcesses.start(
+        return RunningRegisters.start(
                 new RegisterProcess.ProcessContext(client, KeyWorkload.REGISTER, time, recorder), running -> {
                     var shared = new SharedKey(LedgerKeys.of(toString(), time.wallTime()), running.finalReads());
                     // After a failover, new connections reach the new leader while the others may stay with the old

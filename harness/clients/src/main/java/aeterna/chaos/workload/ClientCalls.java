@@ -29,7 +29,7 @@ public final class ClientCalls {
     }
 
     /** Turns an exception of the call into a failed stage. */
-    public static <R> CompletableFuture<R> send(Supplier<CompletionStage<R>> call) {
+    static <R> CompletableFuture<R> send(Supplier<CompletionStage<R>> call) {
         try {
             return call.get().toCompletableFuture();
         } catch (RuntimeException broken) {
@@ -38,7 +38,7 @@ public final class ClientCalls {
     }
 
     /** The message of a failed stage. */
-    public static String why(Throwable broken) {
+    static String why(Throwable broken) {
         return String.valueOf((broken instanceof CompletionException ? broken.getCause() : broken).getMessage());
     }
 }

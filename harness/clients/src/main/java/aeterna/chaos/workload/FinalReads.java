@@ -2,16 +2,13 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.client.RegisterReply;
 import aeterna.chaos.client.RegisterRequest;
-import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyFunction;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.model.Problem;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -19,13 +16,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/**
- * Reads each key of a workload once more, after its processes have stopped. {@link LedgerReader} repeats the attempt. A value below the
- * highest known one is read again for as long as {@link Arrivals} takes it for lag. Thread-safe.
- */
-final class FinalReads {
-    /** How long failing reads are repeated. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+/** Reads each key of a register workload. A value below the highest known one may be lag. Thread-safe. */
+final class FinalReads extends FinalReader<String, RegisterReply> {
 
     /** More keys than this share a connection, because a login for each would take too long. */
     private static final int FEW_KEYS = 50;
@@ -33,10 +25,8 @@ final class FinalReads {
     private final RegisterProcess.ProcessContext context;
     private final Map<String, Long> pending = new LinkedHashMap<>();
     private final Map<String, KeyOp> tooLow = new LinkedHashMap<>();
-    private final Object attempt = new Object();
-    private RegisterConnector connector;
+
     private OptionalLong began = OptionalLong.empty();
-    private final Arrivals arrivals = new Arrivals();
 
     /** When each key's expected values became known. */
     private final Map<String, NavigableMap<Long, Long>> known = new HashMap<>();
@@ -45,10 +35,9 @@ final class FinalReads {
     private long lastAdvance = Long.MIN_VALUE;
     private final Map<String, Long> highest = new HashMap<>();
     private BiPredicate<String, Long> acceptable = (key, value) -> true;
-    private boolean reusing;
-    private boolean closed;
 
     FinalReads(RegisterProcess.ProcessContext context) {
+        super(context.client().toString(), context.time(), context.recorder(), RegisterReply::of);
         this.context = context;
     }
 
@@ -67,74 +56,31 @@ final class FinalReads {
         acceptable = values;
     }
 
-    synchronized boolean unfinished() {
-        return !pending.isEmpty();
+    @Override
+    protected Collection<String> pending() {
+        return pending.keySet();
     }
 
-    /** @throws IOException if a read failed, and may be repeated */
-    void read() throws IOException, InterruptedException {
-        // An attempt that timed out may still be running, and a process sends one request at a time.
-        synchronized (attempt) {
-            var time = context.time();
-            for (var key : begin()) {
-                if (!unfinished()) {
-                    return;
-                }
-                var request = new RegisterRequest(KeyFunction.FINAL_READ, key, 0, 0);
-                var sent = time.nanos();
-                var reply = send(request);
-                ended(context.operation(0, "", request, sent, reply), reply.error());
-            }
-            if (reusing()) {
-                disconnect();
-            }
-        }
+    @Override
+    protected ReadChannel<String, RegisterReply> connect() {
+        var reused = pending.size() > FEW_KEYS;
+        var connector = context.client().connect(reused ? Op.Connection.REUSED : Op.Connection.NEW, context.time());
+        return new ReadChannel<>(
+                key -> RegisterSelfTest.await(connector, request(key), context.client(), context.time()),
+                connector::close,
+                reused);
     }
 
-    private synchronized boolean reusing() {
-        return reusing;
+    private static RegisterRequest request(String key) {
+        return new RegisterRequest(KeyFunction.FINAL_READ, key, 0, 0);
     }
 
-    private RegisterReply send(RegisterRequest request) throws InterruptedException {
-        try {
-            return RegisterSelfTest.await(connector(), request, context.client(), context.time());
-        } catch (InterruptedException stopped) {
-            disconnect();
-            throw stopped;
-        } catch (Problem broken) {
-            disconnect();
-            return RegisterReply.of(Reply.fail(broken.getMessage()));
-        }
-    }
-
-    private synchronized List<String> begin() {
-        began = OptionalLong.of(began.orElse(context.time().nanos()));
-        return List.copyOf(pending.keySet());
-    }
-
-    /** New connections, so that a repeated read may reach another pod. */
-    private synchronized RegisterConnector connector() throws InterruptedException {
-        if (closed) {
-            throw new InterruptedException();
-        }
-        if (connector == null) {
-            reusing = pending.size() > FEW_KEYS;
-            connector = context.client().connect(reusing ? Op.Connection.REUSED : Op.Connection.NEW, context.time());
-        }
-        return connector;
-    }
-
-    private synchronized void ended(KeyOp read, String error) throws IOException {
-        if (!pending.containsKey(read.key())) {
-            return;
-        }
-        var waited = Duration.ofNanos(read.sent() - Math.max(began.orElseThrow(), lastAdvance));
+    @Override
+    protected void ended(String key, long sent, RegisterReply reply) throws IOException {
+        var read = context.operation(0, "", request(key), sent, reply);
+        began = OptionalLong.of(began.orElse(sent));
         if (!read.ok()) {
-            if (waited.compareTo(TIMEOUT) < 0) {
-                throw new IOException("the final read of " + context.client() + " failed: " + error);
-            }
-            context.recorder().record(read);
-            giveUp();
+            failed(read, sent - Math.max(began.getAsLong(), lastAdvance), reply.error());
             return;
         }
         if (highest.isEmpty()) {
@@ -171,30 +117,12 @@ final class FinalReads {
     }
 
     /** A low value stands unless a later read replaced it, or values were still arriving. Such a key has no final read. */
-    private synchronized void giveUp() {
+    @Override
+    protected void giveUp() {
         tooLow.values().stream()
                 .filter(read -> lastAdvance == Long.MIN_VALUE || !arrivals.awaited(read.sent(), () -> 0))
                 .forEach(context.recorder()::record);
         tooLow.clear();
         pending.clear();
-    }
-
-    private void disconnect() {
-        RegisterConnector open;
-        synchronized (this) {
-            open = connector;
-            connector = null;
-        }
-        if (open != null) {
-            open.close();
-        }
-    }
-
-    void close() {
-        synchronized (this) {
-            closed = true;
-            giveUp();
-        }
-        disconnect();
     }
 }

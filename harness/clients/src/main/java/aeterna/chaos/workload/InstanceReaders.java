@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class InstanceReaders implements PodListener {
     private final StoreInstances instances;
     private final RegisterClient.InstanceRoutes routes;
-    private final RunningProcesses running;
+    private final RunningRegisters running;
     private final SequenceKeys keys;
     private final Map<String, PodConnector> connectors = new HashMap<>();
     private final List<RegisterProcess> readers = new CopyOnWriteArrayList<>();
@@ -26,7 +26,7 @@ final class InstanceReaders implements PodListener {
     InstanceReaders(
             StoreInstances instances,
             RegisterClient.InstanceRoutes routes,
-            RunningProcesses running,
+            RunningRegisters running,
             SequenceKeys keys) {
         this.instances = instances;
         this.routes = routes;

@@ -39,13 +39,13 @@ public final class InstanceReads implements Workload {
     /** Writes ten times per second to a PostgreSQL or Redis endpoint, and reads from each instance with the endpoint's credentials. */
     public static Workload through(Endpoint endpoint, StoreInstances instances) {
         return new InstanceReads(
-                RegisterClient.of(endpoint, Clients.DEFAULT_DEADLINE), instances, RunningProcesses.INTERVAL);
+                RegisterClient.of(endpoint, Clients.DEFAULT_DEADLINE), instances, RunningRegisters.INTERVAL);
     }
 
     @Override
     @API(status = INTERNAL)
     public Running start(Timekeeper time, Recorder recorder) {
-        return RunningProcesses.start(
+        return RunningRegisters.start(
                 new RegisterProcess.ProcessContext(client, KeyWorkload.SEQUENCE, time, recorder), running -> {
                     var routes = client.routes(instances, time);
                     running.onClose(routes::close);

@@ -34,7 +34,7 @@ public record Overwrites(RegisterClient client, Duration interval) implements Wo
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
         var written = new OverwrittenKeys(client, time, recorder);
-        return RunningProcesses.start(
+        return RunningRegisters.start(
                 new RegisterProcess.ProcessContext(client, KeyWorkload.OVERWRITE, time, written), running -> {
                     running.writes(written);
                     running.finalReads().accept(written::allows);

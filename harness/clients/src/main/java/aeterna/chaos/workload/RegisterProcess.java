@@ -2,7 +2,6 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.client.RegisterReply;
 import aeterna.chaos.client.RegisterRequest;
-import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyOutcome;
@@ -12,9 +11,10 @@ import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
-/** One process of a consistency workload. It has at most one operation in flight, and records each as a {@link KeyOp}. Thread-safe. */
-final class RegisterProcess {
+/** One process of a consistency workload. It records each operation as a {@link KeyOp}. Thread-safe. */
+final class RegisterProcess extends SerialProcess<RegisterRequest, RegisterReply> {
     /** A store that flaps must not flood the timeline. */
     private static final int MOST_REPORTED_ERRORS = 10;
 
@@ -50,9 +50,7 @@ final class RegisterProcess {
     private final String instance;
     private final RegisterConnector connector;
     private final OperationSource source;
-    private RegisterRequest inFlight;
-    private long sent;
-    private boolean stopped;
+
     private boolean failing;
     private int reportedErrors;
     private boolean served;
@@ -60,6 +58,7 @@ final class RegisterProcess {
     /** @param instance the pod that the connector leads to; empty for a Service */
     RegisterProcess(
             ProcessContext context, int number, String instance, RegisterConnector connector, OperationSource source) {
+        super(context.time(), RegisterReply::of);
         this.context = context;
         this.number = number;
         this.instance = instance;
@@ -67,57 +66,33 @@ final class RegisterProcess {
         this.source = source;
     }
 
-    /** Starts the next operation on another thread, unless one is in flight then. */
-    void wake() {
-        context.time().at(context.time().nanos(), this::operate);
+    @Override
+    protected Optional<RegisterRequest> next() {
+        return source.next();
     }
 
-    private void operate() {
-        RegisterRequest request;
-        synchronized (this) {
-            request = stopped || inFlight != null ? null : source.next().orElse(null);
-            if (request == null) {
-                return;
-            }
-            inFlight = request;
-            sent = context.time().nanos();
-        }
-        var unused = ClientCalls.send(() -> connector.send(request)).whenComplete((reply, broken) -> {
-            if (broken == null) {
-                end(reply);
-            } else {
-                fail(broken);
-            }
-        });
+    @Override
+    protected CompletionStage<RegisterReply> send(RegisterRequest request) {
+        return connector.send(request);
     }
 
-    private synchronized void end(RegisterReply reply) {
-        var request = inFlight;
-        if (request == null) {
-            return;
-        }
+    @Override
+    protected synchronized void ended(RegisterRequest request, long sent, RegisterReply reply, boolean afterStop) {
         context.recorder().record(context.operation(number, instance, request, sent, reply));
         // The history entry has no error message, so the first of each series goes on the timeline.
-        if (!reply.answered() && !failing && !stopped && reportedErrors++ < MOST_REPORTED_ERRORS) {
+        if (!reply.answered() && !failing && !afterStop && reportedErrors++ < MOST_REPORTED_ERRORS) {
             context.recorder()
                     .record(new Entry.Observed(context.time().nanos(), "consistency", toString(), reply.error()));
         }
         failing = !reply.answered();
         served |= reply.answered();
-        inFlight = null;
         source.ended(request, reply);
     }
 
-    /** A broken client observes nothing more, which must not pass for a store that did nothing wrong. */
-    private synchronized void fail(Throwable broken) {
-        if (!stopped) {
-            context.recorder()
-                    .record(new Entry.Voided(
-                            context.time().nanos(),
-                            this + " failed: " + ClientCalls.why(broken),
-                            Reason.CLIENT_FAILED));
-        }
-        abandon();
+    @Override
+    protected void failed(String why) {
+        context.recorder()
+                .record(new Entry.Voided(context.time().nanos(), this + " failed: " + why, Reason.CLIENT_FAILED));
     }
 
     /** Whether it has had a definite answer. */
@@ -125,22 +100,8 @@ final class RegisterProcess {
         return served;
     }
 
-    synchronized void stop() {
-        stopped = true;
-    }
-
-    synchronized boolean idle() {
-        return stopped && inFlight == null;
-    }
-
-    /** An operation in flight may still take effect. Unless it is recorded, its value looks as if nobody wrote it. */
-    synchronized void abandon() {
-        stopped = true;
-        end(RegisterReply.of(Reply.unknown("abandoned")));
-    }
-
-    void close() {
-        abandon();
+    @Override
+    protected void disconnect() {
         connector.close();
     }
 

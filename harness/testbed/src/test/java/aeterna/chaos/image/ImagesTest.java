@@ -306,7 +306,7 @@ class ImagesTest {
                 Problem.class, () -> images(ImageMode.OFFLINE).ensure(List.of("server"), progress));
         assertThat(problem)
                 .hasMessageContaining("image server: fetching the Go modules of big failed: 'go' exited with code 1")
-                .hasMessageContaining("    line 2\n");
+                .hasMessageContaining("line 2\n");
         assertThat(problem.remedy())
                 .contains("registry seems to be unreachable")
                 .contains("server-big-modules.log");

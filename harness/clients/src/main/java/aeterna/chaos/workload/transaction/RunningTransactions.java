@@ -1,6 +1,5 @@
 package aeterna.chaos.workload.transaction;
 
-import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.TransactionReply;
 import aeterna.chaos.client.TransactionStore.TransactionSession;
 import aeterna.chaos.model.Entry;
@@ -8,187 +7,152 @@ import aeterna.chaos.model.MicroOp;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Transaction;
 import aeterna.chaos.model.Transaction.TransactionRole;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.workload.ClientCalls;
+import aeterna.chaos.workload.FinalReader;
+import aeterna.chaos.workload.RunningProcesses;
+import aeterna.chaos.workload.SerialProcess;
 import aeterna.chaos.workload.Workload;
-import aeterna.chaos.workload.process.ClientProcess;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
-/** The processes of one transaction workload, from their first transaction to the final reads. Thread-safe. */
-final class RunningTransactions implements Workload.Running {
+/** The processes of one transaction workload. Thread-safe. */
+final class RunningTransactions extends RunningProcesses {
     private static final int PROCESSES = 4;
-
-    /** Each transaction is kept in memory, and each of a container client goes through Docker. */
-    private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(20);
 
     /** Conflicts must not flood the timeline. */
     private static final int MOST_REPORTED_ERRORS = 15;
 
     private final TransactionContext context;
-    private final List<TransactionProcess> processes = new ArrayList<>();
+
+    /** Guards the fields below. A process takes it while it holds its own lock, so it must not be the lock of this object. */
+    private final Object shared = new Object();
+
     private final Set<String> reportedErrors = new HashSet<>();
+    private final Set<Integer> served = new HashSet<>();
     private final List<Long> committed = new ArrayList<>();
     private TransactionGenerator generator;
     private FinalTransactions finalReads;
-    private Timekeeper.Repeating ticks = () -> {};
-    private boolean wrote;
-    private boolean stopped;
+    private boolean broken;
 
-    RunningTransactions(TransactionContext context) {
+    private RunningTransactions(TransactionContext context) {
+        super(context.time());
         this.context = context;
-        for (var number = 1; number <= PROCESSES; number++) {
-            // After a failover, new connections reach the new leader while the others may stay with the old one.
-            processes.add(new TransactionProcess(
-                    number, context.session(number == 1 ? Op.Connection.NEW : Op.Connection.REUSED)));
-        }
     }
 
     /** Returns when each process has committed, and one of them a write. */
-    void start() throws InterruptedException {
-        var time = context.time();
+    static Workload.Running start(TransactionContext context) {
+        var running = new RunningTransactions(context);
+        return running.startedBy(context.client().name(), running::warmUp);
+    }
+
+    private void warmUp() throws InterruptedException {
+        var processes = Stream.generate(() -> add(TransactionProcess::new))
+                .limit(PROCESSES)
+                .toList();
         var prepared = new TransactionSetup(context, processes.get(1).session, processes.get(2).session).run();
-        synchronized (this) {
+        synchronized (shared) {
             generator = prepared;
-            // All start together, so that their transactions overlap.
-            ticks = time.every(
-                    Duration.ZERO,
-                    Collections.max(List.of(context.client().interval(), SHORTEST_INTERVAL)),
-                    () -> processes.forEach(process -> time.at(time.nanos(), () -> begin(process))));
         }
-        if (!time.until(ClientProcess.STARTUP, SHORTEST_INTERVAL, this::warmedUp)) {
+        // All start together, so that their transactions overlap.
+        repeat(context.client().interval(), () -> processes.forEach(SerialProcess::wake));
+        if (!context.time().until(WARM_UP, SHORTEST_INTERVAL, this::warmedUp)) {
             throw new Problem(
                     "not every process of '" + context.client().name() + "' committed a transaction within "
-                            + Words.of(ClientProcess.STARTUP),
+                            + Words.of(WARM_UP),
                     "The report's timeline has their errors.");
         }
     }
 
-    private synchronized boolean warmedUp() {
-        return stopped || (wrote && processes.stream().allMatch(process -> process.served));
+    private boolean warmedUp() {
+        synchronized (shared) {
+            return broken || (!committed.isEmpty() && served.size() == PROCESSES);
+        }
     }
 
-    private void begin(TransactionProcess process) {
-        List<MicroOp> ops;
-        synchronized (this) {
-            if (stopped || process.inFlight != null) {
-                return;
+    @Override
+    protected Optional<FinalReader<?, ?>> finalReader() {
+        synchronized (shared) {
+            if (finalReads == null && generator != null) {
+                finalReads = new FinalTransactions(context, generator.keys(), generator.missing(), committed);
             }
-            ops = generator.next();
-            process.inFlight = ops;
-            process.sent = context.time().nanos();
-        }
-        var unused = ClientCalls.send(() -> process.session.run(context.request(ops)))
-                .whenComplete((reply, broken) -> {
-                    if (broken == null) {
-                        end(process, reply);
-                    } else {
-                        fail(process, broken);
-                    }
-                });
-    }
-
-    private synchronized void end(TransactionProcess process, TransactionReply reply) {
-        if (process.inFlight == null) {
-            return;
-        }
-        var transaction =
-                context.entry(process.number, TransactionRole.CONCURRENT, process.inFlight, process.sent, reply);
-        process.inFlight = null;
-        process.served |= reply.ok();
-        wrote |= reply.ok() && transaction.writes();
-        transaction.ops().stream()
-                .filter(op -> reply.ok() && !op.reads())
-                .forEach(write -> committed.add(transaction.ended()));
-        context.recorder().record(transaction);
-        generator.ended(transaction);
-        // The history entry has no error message, so the first of each kind goes on the timeline.
-        if (!reply.ok()
-                && !stopped
-                && reportedErrors.size() < MOST_REPORTED_ERRORS
-                && reportedErrors.add(reply.error().replaceAll("\\d+", ""))) {
-            context.recorder()
-                    .record(new Entry.Observed(
-                            transaction.ended(),
-                            "transactions",
-                            context.client().name(),
-                            reply.error()));
+            return Optional.ofNullable(finalReads);
         }
     }
 
-    /** A broken client observes nothing more, which must not pass for a database that did nothing wrong. */
-    private synchronized void fail(TransactionProcess process, Throwable broken) {
-        if (!stopped) {
-            var because = "a transaction of '" + context.client().name() + "' failed: " + ClientCalls.why(broken);
-            context.recorder().record(new Entry.Voided(context.time().nanos(), because, Reason.CLIENT_FAILED));
-        }
-        stop();
-        abandon(process);
-    }
-
-    /** A transaction in flight may still commit. Unless it is recorded, its values look as if nobody wrote them. */
-    private void abandon(TransactionProcess process) {
-        end(process, TransactionReply.of(Reply.unknown("abandoned")));
-    }
-
-    @Override
-    public synchronized void stop() {
-        stopped = true;
-        ticks.close();
-    }
-
-    @Override
-    public synchronized boolean idle() {
-        return stopped && processes.stream().allMatch(process -> process.inFlight == null);
-    }
-
-    /** The final reads are history entries of their own, and add nothing to the ledger. */
-    @Override
-    public List<Entry.ReadBack> readBack() throws IOException, InterruptedException {
-        finish().orElseThrow().read();
-        return List.of();
-    }
-
-    @Override
-    public boolean mayFindMore() {
-        return finish().orElseThrow().unfinished();
-    }
-
-    /** Ends the processes' part of the history. The result is empty if they never started. */
-    private synchronized Optional<FinalTransactions> finish() {
-        stop();
-        processes.forEach(this::abandon);
-        if (finalReads == null && generator != null) {
-            finalReads = new FinalTransactions(context, generator.keys(), generator.missing(), committed);
-        }
-        return Optional.ofNullable(finalReads);
-    }
-
-    @Override
-    public void close() {
-        finish().ifPresent(FinalTransactions::close);
-        // Removing a container takes a while, and the runner allows a few seconds for all of them.
-        processes.parallelStream().forEach(process -> process.session.close());
-    }
-
-    private static final class TransactionProcess {
+    private final class TransactionProcess extends SerialProcess<List<MicroOp>, TransactionReply> {
         private final int number;
         private final TransactionSession session;
-        private List<MicroOp> inFlight;
-        private long sent;
-        private boolean served;
 
-        TransactionProcess(int number, TransactionSession session) {
+        TransactionProcess(int number) {
+            super(context.time(), TransactionReply::of);
             this.number = number;
-            this.session = session;
+            // After a failover, new connections reach the new leader while the others may stay with the old one.
+            session = context.session(number == 1 ? Op.Connection.NEW : Op.Connection.REUSED);
+        }
+
+        @Override
+        protected Optional<List<MicroOp>> next() {
+            synchronized (shared) {
+                return broken ? Optional.empty() : Optional.of(generator.next());
+            }
+        }
+
+        @Override
+        protected CompletionStage<TransactionReply> send(List<MicroOp> ops) {
+            return session.run(context.request(ops));
+        }
+
+        @Override
+        protected void ended(List<MicroOp> ops, long sent, TransactionReply reply, boolean afterStop) {
+            synchronized (shared) {
+                var transaction = context.entry(number, TransactionRole.CONCURRENT, ops, sent, reply);
+                context.recorder().record(transaction);
+                generator.ended(transaction);
+                if (reply.ok()) {
+                    served.add(number);
+                    transaction.ops().stream()
+                            .filter(op -> !op.reads())
+                            .forEach(write -> committed.add(transaction.ended()));
+                } else if (!afterStop && !broken) {
+                    report(transaction, reply.error());
+                }
+            }
+        }
+
+        /** The history entry has no error message, so the first of each kind goes on the timeline. */
+        private void report(Transaction transaction, String error) {
+            if (reportedErrors.size() < MOST_REPORTED_ERRORS && reportedErrors.add(error.replaceAll("\\d+", ""))) {
+                context.recorder()
+                        .record(new Entry.Observed(
+                                transaction.ended(),
+                                "transactions",
+                                context.client().name(),
+                                error));
+            }
+        }
+
+        /** The other processes start no further transaction. */
+        @Override
+        protected void failed(String why) {
+            synchronized (shared) {
+                if (!broken) {
+                    var because = "a transaction of '" + context.client().name() + "' failed: " + why;
+                    context.recorder().record(new Entry.Voided(context.time().nanos(), because, Reason.CLIENT_FAILED));
+                }
+                broken = true;
+            }
+        }
+
+        @Override
+        protected void disconnect() {
+            session.close();
         }
     }
 }

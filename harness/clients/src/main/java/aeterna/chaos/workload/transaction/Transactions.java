@@ -4,7 +4,6 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.SqlIsolation;
 import aeterna.chaos.model.Transaction.TransactionWorkload;
@@ -54,20 +53,8 @@ public final class Transactions implements Workload {
     @API(status = INTERNAL)
     public Running start(Timekeeper time, Recorder recorder) {
         var prefix = LedgerKeys.of(toString(), time.wallTime()).prefix();
-        var running = new RunningTransactions(new TransactionContext(
+        return RunningTransactions.start(new TransactionContext(
                 client, client.store().apply(time), workload, isolation, prefix, time, recorder));
-        try {
-            running.start();
-            return running;
-        } catch (InterruptedException stopped) {
-            running.close();
-            Thread.currentThread().interrupt();
-            throw new Problem(
-                    "interrupted while starting the client '" + client.name() + "'", "Run it again.", stopped);
-        } catch (RuntimeException failed) {
-            running.close();
-            throw failed;
-        }
     }
 
     @Override
