@@ -3,6 +3,7 @@ package main
 import (
 	"io"
 	"net"
+	"net/netip"
 	"testing"
 )
 
@@ -52,4 +53,31 @@ func TestDNSRelayForwardsUDPAndTCP(t *testing.T) {
 	if response, err := io.ReadAll(client); err != nil || string(response) != "over TCP" {
 		t.Errorf("TCP: got %q, %v", response, err)
 	}
+}
+
+func startServer(t *testing.T, answer string) netip.AddrPort {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { listener.Close() })
+	go func() {
+		for {
+			connection, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			go func() {
+				defer connection.Close()
+				if answer == "" {
+					io.Copy(io.Discard, connection)
+					return
+				}
+				connection.Read(make([]byte, 64))
+				io.WriteString(connection, answer)
+			}()
+		}
+	}()
+	return listener.Addr().(*net.TCPAddr).AddrPort()
 }

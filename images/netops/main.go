@@ -44,7 +44,6 @@ func commands() []command {
 	return []command{
 		{name: "link", synopsis: "down|up|state --container-pid N [--container-pid N …] [--interface eth0]", run: runLink},
 		{name: "traces", synopsis: "--container-pid N [--container-pid N …]", run: runTraces},
-		{name: "ops", synopsis: "--wanted JSON", runContext: runOps},
 		{name: "clock", synopsis: "", run: runClock},
 		{name: "serve", synopsis: "", run: runServe},
 		{name: "wait", synopsis: "", run: runWait},

@@ -31,7 +31,6 @@ func TestUsageErrorsExitWithTwoAndAReason(t *testing.T) {
 		"power":                                 "specify off, freeze or thaw",
 		"power on":                              `"on" is not one of off, freeze, thaw`,
 		"power off":                             "at least one --container-pid",
-		"ops --wanted {":                        "ops: --wanted",
 		"clock now":                             "takes no options",
 		"serve me":                              "takes no options",
 		"end":                                   "at least one --container",
@@ -75,7 +74,7 @@ func TestJoinedErrorsStayOnOneLine(t *testing.T) {
 }
 
 func TestTargetsInJSONNeedAFullContainerID(t *testing.T) {
-	for _, command := range []string{"traffic set --tag abcd", "reach", "ops"} {
+	for _, command := range []string{"traffic set --tag abcd", "reach"} {
 		err := runCommand(context.Background(), strings.Fields(command+` --wanted [{"container":"not-a-container"}]`), &bytes.Buffer{})
 		if !errors.As(err, &usageError{}) || !strings.Contains(err.Error(), "not the full id") {
 			t.Errorf("%s: got %v", command, err)

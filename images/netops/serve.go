@@ -166,3 +166,11 @@ func monotonic() int64 {
 	}
 	return now.Nano()
 }
+
+// runClock prints the host's monotonic clock, so that the harness can map it to its own.
+func runClock(args []string, out io.Writer) error {
+	if len(args) > 0 {
+		return usageError{"clock: takes no options"}
+	}
+	return json.NewEncoder(out).Encode(map[string]int64{"monotonic_nanos": monotonic()})
+}

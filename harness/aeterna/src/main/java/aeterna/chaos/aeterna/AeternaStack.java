@@ -9,7 +9,6 @@ import aeterna.chaos.aeterna.deploy.StackSources;
 import aeterna.chaos.aeterna.deploy.UpstreamOperators;
 import aeterna.chaos.aeterna.observe.DuringZoneFaults;
 import aeterna.chaos.aeterna.observe.ReachedFromZones;
-import aeterna.chaos.aeterna.observe.ZoneClients;
 import aeterna.chaos.aeterna.observe.ZoneView;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.StoreInstances;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -53,9 +51,6 @@ public class AeternaStack extends ComponentStack {
                     PartnerGateway.SPEC,
                     Backup.SPEC,
                     Monitoring.SPEC));
-
-    /** The name label of the pods that run each zone's clients (see {@code stack/api/vantage.yaml}). */
-    private static final Map<String, String> VANTAGE = Map.of("app.kubernetes.io/name", "aeterna-vantage");
 
     private final ComponentAccess access;
     private final RealFlavours upstream;
@@ -167,7 +162,7 @@ public class AeternaStack extends ComponentStack {
         return component(Monitoring.class);
     }
 
-    /** Adds the clients in each zone and the alerts to the usual observers. */
+    /** Adds the connectivity of each zone and the alerts to the usual observers. */
     @Override
     public List<Observer> observers(Timekeeper time) {
         var observers = new ArrayList<>(super.observers(time));
@@ -178,13 +173,7 @@ public class AeternaStack extends ComponentStack {
         if (seesZones && !probed.isEmpty()) {
             observers.add(new DuringZoneFaults(new ZoneView(settings().testbed(), NAMESPACE, probed, time)));
         }
-        // The clients in the zones run in pods that are deployed with the API.
-        if (seesZones && !having(Api.class).isEmpty()) {
-            var asked = having(ReachedFromZones.class).stream()
-                    .flatMap(component -> component.zoneClientServices().stream())
-                    .toList();
-            observers.add(new DuringZoneFaults(new ZoneClients(settings().testbed(), NAMESPACE, VANTAGE, asked, time)));
-        }
+
         having(Monitoring.class)
                 .forEach(monitoring -> observers.add(
                         new AlertWatch(() -> monitoring.alertmanager().raised(), time)));

@@ -10,7 +10,6 @@ import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.aeterna.deploy.StackSources;
 import aeterna.chaos.aeterna.observe.HasMetrics;
 import aeterna.chaos.aeterna.observe.ReachedFromZones;
-import aeterna.chaos.aeterna.observe.ZoneClients.AskedService;
 import aeterna.chaos.aeterna.observe.ZoneView.ProbedService;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
@@ -216,22 +215,6 @@ public class Api extends ReplicatedComponent
     @API(status = INTERNAL)
     public List<ProbedService> probedFromZones() {
         return List.of(new ProbedService(ID, NAME_LABEL, CONTROLLER, PORT));
-    }
-
-    /** Reads a tenant that always exists. */
-    @Override
-    @API(status = INTERNAL)
-    public List<AskedService> zoneClientServices() {
-        return List.of(new AskedService(
-                "api read",
-                CONTROLLER,
-                PORT,
-                ReachedFromZones.get(
-                        "/api/v1/admin/tenants/default",
-                        "X-User-ID: aeterna-chaos",
-                        "X-User-Role: PlatformAdmin",
-                        "X-Tenant-ID: default"),
-                "HTTP/1.1 200"));
     }
 
     @Override

@@ -3,8 +3,6 @@ package aeterna.chaos.aeterna;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.aeterna.observe.ReachedFromZones;
-import aeterna.chaos.aeterna.observe.ZoneClients.AskedService;
 import aeterna.chaos.client.CacheEndpoint;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
@@ -42,14 +40,7 @@ import org.apiguardian.api.API;
 /** The cache: a primary with asynchronous replicas. An operator promotes a replica and sets the label that the Service selects. */
 @API(status = STABLE)
 public class Cache
-        implements Component,
-                MovesLeader,
-                HasPlacement,
-                HasSteadyChecks,
-                HasWaits,
-                KeepsWrites,
-                HasEvidence,
-                ReachedFromZones {
+        implements Component, MovesLeader, HasPlacement, HasSteadyChecks, HasWaits, KeepsWrites, HasEvidence {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "cache";
 
@@ -136,12 +127,6 @@ public class Cache
     @Override
     public List<String> nodeBound() {
         return List.of(NAME);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public List<AskedService> zoneClientServices() {
-        return List.of(new AskedService("cache ping", NAME, 6379, "PING\r\n", "+PONG"));
     }
 
     @Override

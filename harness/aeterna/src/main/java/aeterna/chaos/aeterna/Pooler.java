@@ -3,8 +3,6 @@ package aeterna.chaos.aeterna;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.aeterna.observe.ReachedFromZones;
-import aeterna.chaos.aeterna.observe.ZoneClients.AskedService;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.ReplicatedComponent;
@@ -16,7 +14,7 @@ import org.apiguardian.api.API;
 
 /** PgBouncer in front of the PostgreSQL primary. */
 @API(status = STABLE)
-public class Pooler extends ReplicatedComponent implements ReachedFromZones {
+public class Pooler extends ReplicatedComponent {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "pooler";
 
@@ -49,12 +47,5 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
     @Override
     public List<String> controllers() {
         return deployed ? List.of(NAME) : List.of();
-    }
-
-    /** Sends a GSSENCRequest, which needs no login and is answered with N. An SSLRequest would log a failed handshake each time. */
-    @Override
-    @API(status = INTERNAL)
-    public List<AskedService> zoneClientServices() {
-        return List.of(new AskedService("pooler answer", NAME, 5432, "\0\0\0\b\u0004\u00d2\u00160", "N"));
     }
 }

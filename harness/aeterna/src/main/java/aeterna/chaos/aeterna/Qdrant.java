@@ -7,8 +7,6 @@ import aeterna.chaos.aeterna.client.QdrantEndpoint;
 import aeterna.chaos.aeterna.client.QdrantPeer;
 import aeterna.chaos.aeterna.observe.HasIssues;
 import aeterna.chaos.aeterna.observe.HasMetrics;
-import aeterna.chaos.aeterna.observe.ReachedFromZones;
-import aeterna.chaos.aeterna.observe.ZoneClients.AskedService;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -59,8 +57,7 @@ public class Qdrant
                 KeepsWrites,
                 HasIssues,
                 HasEvidence,
-                HasMetrics,
-                ReachedFromZones {
+                HasMetrics {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "qdrant";
 
@@ -143,13 +140,6 @@ public class Qdrant
     @Override
     public Map<String, String> metricsLabels() {
         return LABELS;
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public List<AskedService> zoneClientServices() {
-        return List.of(
-                new AskedService("qdrant ready", CONTROLLER, 6333, ReachedFromZones.get("/readyz"), "HTTP/1.1 200"));
     }
 
     @Override

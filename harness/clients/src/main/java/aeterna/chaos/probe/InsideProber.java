@@ -1,15 +1,11 @@
 package aeterna.chaos.probe;
 
 import aeterna.chaos.cluster.Prober;
-import aeterna.chaos.cluster.state.Subscription;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -53,12 +49,5 @@ record InsideProber(Probes probes) implements Prober {
                     "Rebuild the probe image with this version. See docs/reference/existing-clusters.md.");
         }
         return answer.tries();
-    }
-
-    @Override
-    public Subscription work(List<ProbeRequest> requests, Clock clock, Consumer<Op> sink, Consumer<String> trouble) {
-        throw new Problem(
-                "probe pods cannot send custom requests",
-                "Use the clients of the stack file: .under(stack.clients()).");
     }
 }

@@ -1,14 +1,10 @@
 package aeterna.chaos.cluster;
 
 import aeterna.chaos.cluster.state.Subscription;
-import aeterna.chaos.model.Client;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Tests connections from inside nodes and pods. Thread-safe. */
 public interface Prober {
@@ -30,26 +26,6 @@ public interface Prober {
         /** In the order of the attempts: {@code CONNECTED} while it is open, and otherwise why it failed or ended. */
         List<Reached> states();
     }
-
-    /**
-     * Runs clients inside nodes or pods until closed, each on an independent schedule. If a client's pod is frozen or gone, its requests
-     * are shed.
-     *
-     * @param clock the source of the requests' timestamps
-     * @param sink receives each completed request, on another thread
-     * @param trouble receives the reason if the clients end unexpectedly
-     */
-    Subscription work(List<ProbeRequest> requests, Clock clock, Consumer<Op> sink, Consumer<String> trouble);
-
-    /**
-     * A request that a client repeats, each time on a new connection.
-     *
-     * @param from the node or pod that sends it
-     * @param address an IPv4 address
-     * @param request the payload, one byte per character
-     * @param expected the prefix of a correct response
-     */
-    record ProbeRequest(Client client, Place from, String address, int port, String request, String expected) {}
 
     /**
      * One TCP connection attempt or DNS query.

@@ -14,16 +14,13 @@ import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodParts;
 import aeterna.chaos.cluster.state.PodStatus;
-import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Node;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.model.testbed.Machine.Power;
-import aeterna.chaos.time.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,9 +68,6 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
 
     public Set<Capability> capabilities = EnumSet.allOf(Capability.class);
     public final Map<String, Eviction> refusals = new HashMap<>();
-    public final List<ProbeRequest> errands = new ArrayList<>();
-    public Consumer<Op> sink = op -> {};
-    public int subscriptions;
 
     /** What becomes of a held connection when its node loses power. */
     public Reached afterPowerOff = Reached.CONNECTED;
@@ -415,22 +409,9 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
         };
     }
 
-    @Override
-    public Subscription work(List<ProbeRequest> errands, Clock clock, Consumer<Op> sink, Consumer<String> trouble) {
-        this.errands.addAll(errands);
-        this.sink = sink;
-        subscriptions++;
-        return () -> subscriptions--;
-    }
-
     /** An autoscaler takes the pod back, and no other takes its place. */
     public void takeBack(String name) {
         takenBack.add(pods.remove(name).uid());
-    }
-
-    /** The name server is replaced by one on another node. */
-    public void moveNameServer(String node, String uid) {
-        pods.put("dns", pod("kube-system", "dns", node, uid, "10.42.2.53", Map.of("k8s-app", "kube-dns"), ""));
     }
 
     // Volumes

@@ -2,18 +2,14 @@ package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.state.PodStatus;
-import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.fakes.FakeApiServer;
 import aeterna.chaos.fakes.FakeChaosMesh.Behaviour;
 import aeterna.chaos.model.Mark;
-import aeterna.chaos.model.Op;
-import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
 /** The clients' pods of a run, whose connections feel what the stand-in for Chaos Mesh does to the pods of a cluster. */
@@ -74,10 +70,5 @@ final class InsideView implements Prober {
                         : new ProbeResult(Reached.REFUSED, usual);
             default -> LOST;
         };
-    }
-
-    @Override
-    public Subscription work(List<ProbeRequest> errands, Clock clock, Consumer<Op> sink, Consumer<String> trouble) {
-        throw new UnsupportedOperationException();
     }
 }
