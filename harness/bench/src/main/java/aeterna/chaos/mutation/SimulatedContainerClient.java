@@ -4,9 +4,7 @@ import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
@@ -84,49 +82,34 @@ public final class SimulatedContainerClient implements UserProgram {
         return new SimulatedInstance(listener);
     }
 
-    private final class SimulatedInstance implements RunningProgram {
-        private static final long MILLISECOND = 1_000_000;
+    private final class SimulatedInstance extends SimulatedProgram {
+        private static final Duration FROZEN_POLL = Duration.ofMillis(10);
 
-        private final ProgramListener listener;
-        private final Deque<String> requests = new ArrayDeque<>();
         /** The first two instances are the writer and the reader. */
         private final boolean readsBack = ++instances > 2;
 
-        private boolean busy;
-        private boolean ended;
         private long operations;
         private int finds;
 
         SimulatedInstance(ProgramListener listener) {
-            this.listener = listener;
+            super(listener, SimulatedContainerClient.this.time, true, Duration.ZERO);
         }
 
         @Override
-        public void send(String line) {
-            requests.add(line);
-            if (!busy) {
-                busy = true;
-                time.at(time.nanos(), this::next);
-            }
-        }
-
-        private void next() {
-            var kind = !requests.isEmpty() && requests.peek().startsWith("write") ? Op.Kind.WRITE : Op.Kind.READ;
+        protected void operate(String[] request, long began) {
+            var kind = request[0].equals("write") ? Op.Kind.WRITE : Op.Kind.READ;
             var moment = fault.moment(operations, Op.Connection.REUSED, kind, random.nextDouble());
-            if (ended || requests.isEmpty()) {
-                busy = false;
-            } else if (exits.test(moment) || (readsBack && finds == findsBeforeExit)) {
-                ended = true;
-                listener.exited(0);
+            if (exits.test(moment) || (readsBack && finds == findsBeforeExit)) {
+                exit(0);
             } else if (freezes.test(moment)) {
-                time.at(time.nanos() + 10 * MILLISECOND, this::next);
+                startAfter(FROZEN_POLL, request);
             } else {
                 operations++;
-                operate(requests.remove().split(" ", 2), moment);
+                answer(request, moment);
             }
         }
 
-        private void operate(String[] request, When.SimulatedMoment moment) {
+        private void answer(String[] request, When.SimulatedMoment moment) {
             var key = request[1];
             var start = time.nanos();
             if (request[0].equals("find")) {
@@ -147,22 +130,13 @@ public final class SimulatedContainerClient implements UserProgram {
         private void print(String key, long start, String result, When.SimulatedMoment moment) {
             var line = "{\"key\": \"" + key + "\", \"start\": " + seconds(start) + ", \"end\": " + seconds(time.nanos())
                     + ", \"outcome\": " + result + "}";
-            if (!ended) {
-                listener.stdout(
-                        ((garbles.test(moment) ? garbled.apply(line) : line) + "\n").getBytes(StandardCharsets.UTF_8));
-            }
-            next();
+            finish(garbles.test(moment) ? garbled.apply(line) : line);
         }
 
         private String seconds(long nanos) {
             return BigDecimal.valueOf(nanos, 9)
                     .add(BigDecimal.valueOf(clockOffset))
                     .toPlainString();
-        }
-
-        @Override
-        public void close() {
-            ended = true;
         }
     }
 }

@@ -1,8 +1,6 @@
 package aeterna.chaos.mutation;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.parts.PreparedActs;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.StuckFault;
@@ -11,30 +9,21 @@ import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.model.Undo;
-import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /** A fault on one pod of one node. It tells the time since the injection, and its witness can be made to see anything. */
-public final class SimulatedFault implements OneShotFault, HeldFault {
-    static final String NODE = "node-1";
+public final class SimulatedFault extends FaultTimeline {
+    static final String NODE = node(0);
     static final String POD = "shop/db-1";
 
-    private final Timekeeper time;
-    private final List<Runnable> atInjection = new ArrayList<>();
     private final Map<When, Observation.Extent> sightings = new LinkedHashMap<>();
-    private OptionalLong injected = OptionalLong.empty();
-    private OptionalLong removed = OptionalLong.empty();
+
     private boolean held;
     private int acts = 1;
     private Duration between = Duration.ZERO;
@@ -42,7 +31,7 @@ public final class SimulatedFault implements OneShotFault, HeldFault {
     private Optional<Floor> floor = Optional.empty();
 
     SimulatedFault(Timekeeper time) {
-        this.time = time;
+        super(1, time);
     }
 
     /** The witness sees that instead of the truth. */
@@ -76,11 +65,7 @@ public final class SimulatedFault implements OneShotFault, HeldFault {
     }
 
     void atInjection(Runnable act) {
-        atInjection.add(act);
-    }
-
-    void remove() {
-        removed = OptionalLong.of(time.nanos());
+        onInjection(step -> act.run());
     }
 
     When.SimulatedMoment now() {
@@ -88,16 +73,8 @@ public final class SimulatedFault implements OneShotFault, HeldFault {
     }
 
     When.SimulatedMoment moment(long number, Op.Connection connection, Op.Kind kind, double random) {
-        return new When.SimulatedMoment(since(injected), since(removed), number, connection, kind, random);
-    }
-
-    private double since(OptionalLong moment) {
-        return moment.isEmpty() ? -1 : (time.nanos() - moment.getAsLong()) / 1e9;
-    }
-
-    @Override
-    public Set<Capability> requires() {
-        return Set.of();
+        return new When.SimulatedMoment(
+                Math.max(-1, sinceInjection(0)), Math.max(-1, sinceRemoval(0)), number, connection, kind, random);
     }
 
     @Override
@@ -107,14 +84,13 @@ public final class SimulatedFault implements OneShotFault, HeldFault {
 
     @Override
     public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
-        List<Undo> undo = held ? List.of(new Undo.Thaw(new TreeSet<>(Set.of(NODE)))) : List.of();
-        var planned = new Injected(BlastRadius.of(List.of(POD), List.of(NODE), List.of()), undo);
+
+        var planned = new Injected(BlastRadius.of(List.of(POD), List.of(NODE), List.of()), rollback(0, held));
         return new PreparedActs(planned, this::look, (clock, again) -> inject(() -> again.accept(planned)), () -> {});
     }
 
     private void inject(Runnable again) throws InterruptedException {
-        injected = OptionalLong.of(time.nanos());
-        atInjection.forEach(Runnable::run);
+        injectStep(0, true);
         for (var act = 1; act < acts; act++) {
             time.pause(between);
             again.run();
@@ -125,15 +101,10 @@ public final class SimulatedFault implements OneShotFault, HeldFault {
     }
 
     private Observation look() {
-        var truth = injected.isPresent() && removed.isEmpty() ? Observation.Extent.LANDED : Observation.Extent.NOTHING;
+        var truth = active(0) ? Observation.Extent.LANDED : Observation.Extent.NOTHING;
         var told = sightings.entrySet().stream()
                 .filter(sighting -> sighting.getKey().test(now()))
                 .map(Map.Entry::getValue);
         return new Observation(told.findFirst().orElse(truth), POD);
-    }
-
-    @Override
-    public String toString() {
-        return "a simulated fault";
     }
 }

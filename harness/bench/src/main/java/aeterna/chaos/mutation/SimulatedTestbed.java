@@ -15,18 +15,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * A testbed that has only what the runner needs.
  *
- * @param thawed gets each worker that a rollback thaws, which removes a simulated fault
+ * @param fault has a worker for each of its steps
  */
-public record SimulatedTestbed(List<String> workers, Consumer<String> thawed, Optional<Cluster> api)
-        implements Testbed, Machines {
-    SimulatedTestbed(SimulatedFault fault) {
-        this(List.of(SimulatedFault.NODE), node -> fault.remove(), Optional.empty());
+public record SimulatedTestbed(FaultTimeline fault, Optional<Cluster> api) implements Testbed, Machines {
+    SimulatedTestbed(FaultTimeline fault) {
+        this(fault, Optional.empty());
     }
 
     @Override
@@ -46,7 +44,8 @@ public record SimulatedTestbed(List<String> workers, Consumer<String> thawed, Op
                 6443,
                 Stream.concat(
                                 Stream.of(new Node("node-0", Node.NodeRole.CONTROL_PLANE, Map.of(), List.of())),
-                                workers.stream().map(name -> new Node(name, Node.NodeRole.WORKER, Map.of(), List.of())))
+                                fault.nodes().stream()
+                                        .map(name -> new Node(name, Node.NodeRole.WORKER, Map.of(), List.of())))
                         .toList(),
                 List.of());
     }
@@ -88,14 +87,14 @@ public record SimulatedTestbed(List<String> workers, Consumer<String> thawed, Op
 
     @Override
     public List<Machine> all() {
-        return workers.stream()
+        return fault.nodes().stream()
                 .map(name -> new Machine(name, "", Machine.Power.ON, Machine.Network.CONNECTED))
                 .toList();
     }
 
     @Override
     public void thaw(Collection<String> nodes) {
-        nodes.forEach(thawed);
+        nodes.forEach(fault::thaw);
     }
 
     @Override

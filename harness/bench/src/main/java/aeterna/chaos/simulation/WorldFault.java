@@ -3,8 +3,6 @@ package aeterna.chaos.simulation;
 import static aeterna.chaos.simulation.WorldExperiment.seconds;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.StepTargets;
 import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.fault.parts.PreparedActs;
@@ -16,8 +14,8 @@ import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
-import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
+import aeterna.chaos.mutation.FaultTimeline;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.simulation.truth.Trait.ActivePeriod;
 import aeterna.chaos.simulation.truth.Trait.Anchor;
@@ -26,37 +24,25 @@ import aeterna.chaos.simulation.truth.World;
 import aeterna.chaos.simulation.truth.World.FaultPlan;
 import aeterna.chaos.simulation.truth.World.PlanStep;
 import aeterna.chaos.time.Timekeeper;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Carries out a world's fault plan, and tells the service when each step was injected and removed. */
-final class WorldFault implements OneShotFault, HeldFault {
-    private static final long NOT_YET = Long.MIN_VALUE;
+final class WorldFault extends FaultTimeline {
 
     private final List<PlanStep> steps;
     private final FaultPlan plan;
     private final double witnessFails;
-    private final Timekeeper time;
-    private final long[] injected;
-    private final long[] removed;
-    private final List<IntConsumer> listeners = new ArrayList<>();
 
     WorldFault(World world, Timekeeper time) {
-        this.time = time;
+        super(world.fault().steps().size(), time);
         plan = world.fault();
         steps = plan.steps();
         witnessFails = world.first(WitnessFailure.class).map(WitnessFailure::at).orElse(World.FOREVER);
-        injected = new long[steps.size()];
-        Arrays.fill(injected, NOT_YET);
-        removed = injected.clone();
     }
 
     Experiment injectedInto(Experiment experiment) {
@@ -71,22 +57,6 @@ final class WorldFault implements OneShotFault, HeldFault {
         };
     }
 
-    /** Each step is rolled back by thawing a node of its own. */
-    List<String> nodes() {
-        return IntStream.rangeClosed(1, steps.size())
-                .mapToObj(number -> "node-" + number)
-                .toList();
-    }
-
-    void thaw(String node) {
-        removed[nodes().indexOf(node)] = time.nanos();
-    }
-
-    /** The listener gets the index of each step that hits the service. */
-    void onInjection(IntConsumer listener) {
-        listeners.add(listener);
-    }
-
     /** Runs an action that many seconds after the first injection. */
     void at(double second, Runnable action) {
         onInjection(step -> {
@@ -98,31 +68,23 @@ final class WorldFault implements OneShotFault, HeldFault {
 
     /** Seconds since the first injection; negative before it. */
     double now() {
-        return since(injected[0]);
+        return sinceInjection(0);
     }
 
     /** Seconds since the last injection or removal of the plan; negative before it. */
     double sinceLastEvent() {
         return IntStream.range(0, steps.size())
-                .mapToDouble(step -> since(steps.get(step).duration() > 0 ? removed[step] : injected[step]))
+                .mapToDouble(step -> steps.get(step).duration() > 0 ? sinceRemoval(step) : sinceInjection(step))
                 .min()
                 .orElseThrow();
     }
 
     boolean within(ActivePeriod period) {
-        var elapsed = since((period.anchor() == Anchor.REMOVAL ? removed : injected)[period.step()]) - period.from();
+        var step = period.step();
+        var elapsed = (period.anchor() == Anchor.REMOVAL ? sinceRemoval(step) : sinceInjection(step)) - period.from();
         return elapsed >= 0
-                && since((period.anchor() == Anchor.INJECTION ? injected : removed)[period.step()]) < period.until()
+                && (period.anchor() == Anchor.INJECTION ? sinceInjection(step) : sinceRemoval(step)) < period.until()
                 && (period.on() == 0 || elapsed % (period.on() + period.off()) < period.on());
-    }
-
-    private double since(long nanos) {
-        return nanos == NOT_YET ? Double.NEGATIVE_INFINITY : (time.nanos() - nanos) / 1e9;
-    }
-
-    @Override
-    public Set<Capability> requires() {
-        return Set.of();
     }
 
     @Override
@@ -133,9 +95,9 @@ final class WorldFault implements OneShotFault, HeldFault {
     private PreparedFault prepare(int first, int end) {
         var step = steps.get(first);
         var pod = WorldPods.NAMESPACE + "/" + (step.unrelated() ? WorldPods.UNRELATED : WorldPods.replica(0));
-        List<Undo> undo =
-                step.duration() > 0 ? List.of(new Undo.Thaw(new TreeSet<>(Set.of(nodes().get(first))))) : List.of();
-        var planned = new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), undo);
+
+        var planned =
+                new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), rollback(first, step.duration() > 0));
         PreparedActs.SerialActs acts = (clock, again) -> {
             inject(first);
             if (witnessFails == 0) {
@@ -152,25 +114,17 @@ final class WorldFault implements OneShotFault, HeldFault {
     }
 
     private void inject(int step) {
-        injected[step] = time.nanos();
-        if (!steps.get(step).unrelated()) {
-            listeners.forEach(listener -> listener.accept(step));
-        }
+        injectStep(step, !steps.get(step).unrelated());
     }
 
     private Observation.Extent seen(int step) {
-        if (injected[step] == NOT_YET || removed[step] != NOT_YET) {
+        if (!active(step)) {
             return Observation.Extent.NOTHING;
         }
         if (witnessFails == 0) {
             return Observation.Extent.ELSEWHERE;
         }
         return now() < witnessFails ? Observation.Extent.LANDED : Observation.Extent.NOTHING;
-    }
-
-    @Override
-    public String toString() {
-        return "a simulated fault";
     }
 
     private final class WorldSchedule implements SteppedFault {

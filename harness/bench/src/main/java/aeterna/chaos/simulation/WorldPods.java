@@ -33,7 +33,7 @@ final class WorldPods {
     WorldPods(int replicas, WorldFault fault) {
         IntStream.range(0, replicas).forEach(number -> set(replica(number), true));
         set(UNRELATED, true);
-        testbed = new SimulatedTestbed(fault.nodes(), fault::thaw, Optional.of(cluster()));
+        testbed = new SimulatedTestbed(fault, Optional.of(cluster()));
     }
 
     static String replica(int number) {

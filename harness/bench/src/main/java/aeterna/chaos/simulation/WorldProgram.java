@@ -3,25 +3,22 @@ package aeterna.chaos.simulation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.mutation.SimulatedProgram;
 import aeterna.chaos.time.Timekeeper;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
-/** One running instance of a simulated container client. It implements the line protocol, and leaves the operations to a handler. */
-final class WorldProgram implements UserProgram.RunningProgram {
+/** A container client of a world. It leaves the operations to a handler. */
+final class WorldProgram extends SimulatedProgram {
     static final String OK = "\"outcome\":\"ok\"";
     static final String FAIL = "\"outcome\":\"fail\"";
 
-    private final UserProgram.ProgramListener listener;
-    private final Timekeeper time;
-    private final boolean serial;
+    /** An operation takes time, so that consecutive ones are ordered in the history. */
+    private static final Duration DELAY = Duration.ofNanos(100_000);
+
     private final BiConsumer<String[], Consumer<String>> handler;
-    private final Deque<String> queue = new ArrayDeque<>();
-    private boolean closed;
 
     /** @param handler gets the words of a request, and passes on the JSON fields of its result */
     WorldProgram(
@@ -29,9 +26,7 @@ final class WorldProgram implements UserProgram.RunningProgram {
             Timekeeper time,
             boolean serial,
             BiConsumer<String[], Consumer<String>> handler) {
-        this.listener = listener;
-        this.time = time;
-        this.serial = serial;
+        super(listener, time, serial, DELAY);
         this.handler = handler;
     }
 
@@ -76,40 +71,10 @@ final class WorldProgram implements UserProgram.RunningProgram {
     }
 
     @Override
-    public void send(String line) {
-        if (serial) {
-            queue.add(line);
-        }
-        if (queue.size() <= 1) {
-            start(line);
-        }
-    }
-
-    private void start(String line) {
-        var began = time.nanos();
-        var words = line.split(" ", -1);
-        // An operation takes time, so that consecutive ones are ordered in the history.
-        time.at(began + 100_000, () -> {
-            if (!closed) {
-                handler.accept(words, fields -> finish(words[1], began, fields));
-            }
-        });
-    }
-
-    private void finish(String key, long began, String fields) {
-        queue.poll();
-        if (!queue.isEmpty()) {
-            start(queue.peek());
-        }
-        if (!closed) {
-            var line =
-                    "{\"key\":\"" + key + "\",\"start\":0,\"end\":" + (time.nanos() - began) + "e-9," + fields + "}\n";
-            listener.stdout(line.getBytes(StandardCharsets.UTF_8));
-        }
-    }
-
-    @Override
-    public void close() {
-        closed = true;
+    protected void operate(String[] words, long began) {
+        handler.accept(
+                words,
+                fields -> finish("{\"key\":\"" + words[1] + "\",\"start\":0,\"end\":" + (time.nanos() - began) + "e-9,"
+                        + fields + "}"));
     }
 }

@@ -7,7 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.mutation.SimulatedFault;
+import aeterna.chaos.mutation.FaultTimeline;
 import aeterna.chaos.run.Experiment;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ class FaultDependenciesTest {
                 .should()
                 .dependOnClassesThat(assignableTo(Fault.class)
                         .and(not(INTERFACES))
-                        .and(not(assignableTo(SimulatedFault.class)))
+                        .and(not(assignableTo(FaultTimeline.class)))
                         .and(not(resideInAPackage("aeterna.chaos.simulation"))))
                 .check(harness);
     }
