@@ -11,6 +11,12 @@
     <artifactId>aeterna-chaos-bench</artifactId>
     <description>Benchmarks, and the simulations that test the judge</description>
 
+    <!-- It tests the harness, and is no part of the product. -->
+    <properties>
+        <maven.install.skip>true</maven.install.skip>
+        <maven.deploy.skip>true</maven.deploy.skip>
+    </properties>
+
     <dependencies>
         <!-- First, because its classes are too old for a CDS archive, and loading them opens every earlier jar. -->
         <dependency>

@@ -22,12 +22,6 @@
             <source>${checkout}/harness/core/target/classes/aeterna/chaos/home/version</source>
             <fileMode>0644</fileMode>
         </file>
-        <file>
-            <source>${checkout}/harness/bench/target/aeterna-chaos-bench-${project.version}.jar</source>
-            <destName>aeterna-chaos-${project.version}-bench.jar</destName>
-            <outputDirectory>bench</outputDirectory>
-            <fileMode>0644</fileMode>
-        </file>
         <!-- Built in the package's folder, it is the image of the probes. -->
         <file>
             <source>${checkout}/images/offline/probe/Dockerfile</source>
@@ -58,9 +52,6 @@
             <outputDirectory>lib</outputDirectory>
             <scope>runtime</scope>
             <useProjectArtifact>false</useProjectArtifact>
-            <excludes>
-                <exclude>aeterna:aeterna-chaos-bench</exclude>
-            </excludes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </dependencySet>

@@ -18,10 +18,15 @@
     </properties>
 
     <dependencies>
-        <!-- It depends on every other module. -->
+        <!-- First, because its classes are too old for a CDS archive, and loading them opens every earlier jar. -->
+        <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+        </dependency>
+        <!-- It depends on every other module of the product. -->
         <dependency>
             <groupId>aeterna</groupId>
-            <artifactId>aeterna-chaos-bench</artifactId>
+            <artifactId>aeterna-chaos</artifactId>
             <version>${project.version}</version>
         </dependency>
         <!-- The parent would restrict these two to tests. -->
@@ -51,7 +56,7 @@
                         </goals>
                         <configuration>
                             <includeScope>runtime</includeScope>
-                            <excludeArtifactIds>aeterna-chaos,aeterna-chaos-bench</excludeArtifactIds>
+                            <excludeArtifactIds>aeterna-chaos</excludeArtifactIds>
                             <prefix>lib</prefix>
                             <fileSeparator>/</fileSeparator>
                             <pathSeparator>:</pathSeparator>

@@ -50,12 +50,12 @@ for command in --version version list "list flavors" "audit manifests" "audit we
 done
 says 0 "aeterna-chaos " packaged version
 says 0 "Usage: chaos" packaged help
-says 0 "Usage: chaos bench" packaged bench --help
+says 2 "needs the project's sources" packaged bench judge
 says 2 "--reports" packaged run --reports "$package/reports"
 says 2 "needs the project's sources" packaged test
 [ "$(ls "$scratch/project")" = web.yaml ] || fail "read-only commands created files: $(ls "$scratch/project")"
 
-# Benchmarks have their own jar, and test libraries are not on the launcher's class path.
+# Benchmarks are not shipped, and test libraries are not on the launcher's class path.
 read -r number _ <"$package/version"
 jar=$(command -v jar) || jar=$JAVA_HOME/bin/jar
 for module in "$package"/lib/aeterna-chaos-*.jar; do "$jar" --list --file "$module"; done >"$scratch/classes"
@@ -64,7 +64,8 @@ for module in "$package"/lib/aeterna-chaos-*.jar; do "$jar" --list --file "$modu
   fail "the core contains files of Aeterna's stack"
 grep -q '^aeterna/chaos/cli/Main.class' "$scratch/classes" || fail "the library has no main class"
 grep -q '^aeterna/chaos/driver/' "$scratch/classes" || fail "the package has no drivers"
-! grep '^aeterna/chaos/bench/.*\.class' "$scratch/classes" || fail "the library contains benchmark classes"
+! grep -E '^aeterna/chaos/(cli/bench|bench|mutation|simulation)/' "$scratch/classes" || fail "the library contains benchmark classes"
+! find "$package" "$scratch/published" -name 'aeterna-chaos-*bench*' | grep . || fail "the benchmarks are shipped"
 for architecture in amd64 arm64; do
   grep -q "/netops/bin/.*-linux-$architecture\$" "$scratch/classes" || fail "the library has no netops for $architecture"
 done

@@ -238,10 +238,6 @@ class LauncherTest {
         var runtime = Map.of("JAVA_HOME", folder.resolve("runtime").toString());
         var bin = unpacked.resolve("bin");
 
-        assertThat(run(bin, runtime, "list")).contains("bench/aeterna-chaos-1.2-bench.jar is missing");
-        Files.copy(
-                unpacked.resolve("lib/aeterna-chaos-1.2.jar"),
-                Files.createDirectory(unpacked.resolve("bench")).resolve("aeterna-chaos-1.2-bench.jar"));
         assertThat(run(bin, runtime, "list")).contains("lib/web.jar is missing");
         Files.copy(unpacked.resolve("lib/aeterna-chaos-1.2.jar"), unpacked.resolve("lib/web.jar"));
         assertThat(run(bin, runtime, "--version")).isEqualTo("aeterna-chaos 1.2 abc\n");
@@ -250,9 +246,10 @@ class LauncherTest {
         assertThat(run(bin, runtime, "list", "two words"))
                 .contains("arguments list|two words", "log " + folder + "/.cache/aeterna-chaos/launch/list.log");
         assertThat(run(bin, runtime, "test")).contains("needs the project's sources");
+        assertThat(run(bin, runtime, "bench", "judge")).contains("'bench' needs the project's sources");
         try (var entries = Files.list(unpacked)) {
             assertThat(entries.map(Path::getFileName).map(Path::toString))
-                    .containsExactlyInAnyOrder("bench", "bin", "lib", "version");
+                    .containsExactlyInAnyOrder("bin", "lib", "version");
         }
 
         program("../old/bin/java", "echo 'openjdk version \"1.8.0_402\"' >&2");
