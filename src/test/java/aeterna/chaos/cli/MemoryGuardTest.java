@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.Command;
@@ -26,8 +27,8 @@ class MemoryGuardTest {
 
     @Tag("large")
     @Test
-    void aReportNeedsLessMemoryThanItsHistories() throws Exception {
-        assertThat(run(0, Main.class, "bench", "report", "--runs", "20")).contains("20 histories");
+    void aReportNeedsLessMemoryThanItsHistories(@TempDir Path directory) throws Exception {
+        assertThat(run(0, LongSearchReport.class, directory.toString(), "20")).contains("20 histories");
     }
 
     private static String run(int exitCode, Class<?> main, String... arguments) throws Exception {

@@ -176,8 +176,6 @@ class MainTest {
     @Test
     void earlierSpellingsWorkAndAreHidden() {
         assertThat(real("help run")).contains("--resume", "--flavor").doesNotContain("--into", "--flavour");
-        assertThat(real("help bench")).contains("existing-cluster").doesNotContain("foreign");
-        assertThat(real("bench foreign --help")).contains("--nodes");
         assertThat(real("list flavours")).isEqualTo(real("list flavors"));
         assertThat(FaultCatalog.named("loss,packet-loss")).containsExactly("packet-loss", "packet-loss");
     }
@@ -201,7 +199,6 @@ class MainTest {
     @Test
     void whatCannotBeMeantIsRefusedBeforeAnythingIsTouched() {
         assertRefused("unknown fault 'freez-zone'", "Did you mean freeze-zone", "run --faults freez-zone");
-        assertRefused("unknown fault 'freez-zone'", "Did you mean freeze-zone", "bench faults freez-zone");
         assertRefused("unknown scenario 'ZoneOutag'", "Did you mean ZoneOutage", "run ZoneOutag");
         assertRefused("no selected scenario is in the group 'smok'", "./chaos list shows", "run --group smok");
         assertRefused("invalid number of trials '0'", "Specify an integer from 1 to 999, or auto.", "run --trials 0");
@@ -226,7 +223,6 @@ class MainTest {
                 "Omit",
                 "run " + WEBSITE + " --try-fix --dry-run");
         assertRefused("./chaos bench has no command 'crush'", "Did you mean crash", "help bench crush");
-        assertRefused("--rounds is 0", "Measure at least one round.", "bench faults --rounds 0");
         assertRefused("--rounds is 0", "Measure at least one round.", "bench zone --rounds 0");
     }
 

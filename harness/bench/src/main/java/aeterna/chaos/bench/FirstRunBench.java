@@ -1,6 +1,6 @@
 package aeterna.chaos.bench;
 
-import aeterna.chaos.format.LastLines;
+import aeterna.chaos.model.LastLines;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.DurationText;

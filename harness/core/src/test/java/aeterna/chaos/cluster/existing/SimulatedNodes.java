@@ -1,4 +1,4 @@
-package aeterna.chaos.bench;
+package aeterna.chaos.cluster.existing;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -13,18 +13,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * The API server of such a cluster in this process, as far as it is read by a run in a cluster of others: lists in parts, and watches.
- */
-final class SimulatedNodes implements ManyNodes {
+/** The API server of a cluster with ten pods on each node, all in one namespace. It serves paged lists and watches. */
+final class SimulatedNodes implements AutoCloseable {
+    static final String NAMESPACE = "shop";
+    private static final int PODS_A_NODE = 10;
+    private static final int DEPLOYMENTS = 10;
     private static final int ZONES = 3;
 
     /** As long as pods of real clusters are, in most of which the harness takes no interest. */
@@ -58,9 +61,8 @@ final class SimulatedNodes implements ManyNodes {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<LinkedBlockingQueue<String>> watches = new CopyOnWriteArrayList<>();
+    private final CountDownLatch watched = new CountDownLatch(1);
     private final AtomicInteger version = new AtomicInteger(1);
-    private final AtomicInteger underWay = new AtomicInteger();
-    private final AtomicInteger most = new AtomicInteger();
 
     /** The parts in which pods were listed so far. */
     final List<String> lists = new CopyOnWriteArrayList<>();
@@ -76,8 +78,7 @@ final class SimulatedNodes implements ManyNodes {
         server.start();
     }
 
-    @Override
-    public String kubeconfig() {
+    String kubeconfig() {
         return """
             apiVersion: v1
             kind: Config
@@ -87,22 +88,15 @@ final class SimulatedNodes implements ManyNodes {
             """.formatted(server.getAddress().getPort());
     }
 
-    @Override
-    public int mostRequests() {
-        return most.get();
-    }
-
     private void handle(HttpExchange exchange) throws IOException {
         var asked = parameters(exchange.getRequestURI().getRawQuery());
         if ("true".equals(asked.get("watch"))) {
             watch(exchange);
             return;
         }
-        most.accumulateAndGet(underWay.incrementAndGet(), Math::max);
+
         try (exchange) {
             answer(exchange, asked);
-        } finally {
-            underWay.decrementAndGet();
         }
     }
 
@@ -194,8 +188,11 @@ final class SimulatedNodes implements ManyNodes {
         }
     }
 
-    @Override
-    public void change(int number) {
+    /** That pod stops being Ready. */
+    void change(int number) throws InterruptedException {
+        if (!watched.await(1, TimeUnit.MINUTES)) {
+            throw new IllegalStateException("nobody watches the pods");
+        }
         version.incrementAndGet();
         var event = "{\"type\":\"MODIFIED\",\"object\":{\"kind\":\"Pod\",\"apiVersion\":\"v1\","
                 + pod(number, false).substring(1) + "}\n";
@@ -215,6 +212,7 @@ final class SimulatedNodes implements ManyNodes {
             exchange.getResponseBody().flush();
             if (exchange.getRequestURI().getPath().endsWith("/pods")) {
                 watches.add(events);
+                watched.countDown();
             }
             events.add("""
                 {"type":"BOOKMARK","object":{"kind":"Pod","apiVersion":"v1","metadata":{"resourceVersion":"1"}}}
