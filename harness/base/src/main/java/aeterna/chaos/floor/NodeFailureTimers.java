@@ -3,9 +3,9 @@ package aeterna.chaos.floor;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Stage;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +37,7 @@ record NodeFailureTimers(Duration grace, Duration renewal, Duration look, Durati
     }
 
     private static Duration read(Map<String, String> settings, String name, int otherwise) {
-        return DurationText.timer(settings.getOrDefault(name, ""), Duration.ofSeconds(1))
+        return TimerText.read(settings.getOrDefault(name, ""), Duration.ofSeconds(1))
                 .orElse(Duration.ofSeconds(otherwise));
     }
 

@@ -5,7 +5,7 @@ import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.PodController;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Stage;
-import aeterna.chaos.time.DurationText;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,7 +39,7 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
         return new QdrantRecovery(
                 pods,
                 variable(workload, TICK)
-                        .flatMap(text -> DurationText.timer(text, Duration.ofMillis(1)))
+                        .flatMap(text -> TimerText.read(text, Duration.ofMillis(1)))
                         .orElse(Duration.ofMillis(100)));
     }
 

@@ -1,6 +1,6 @@
 package aeterna.chaos.manifest;
 
-import aeterna.chaos.time.DurationText;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Optional;
@@ -70,14 +70,14 @@ public record PostgresSettings(Yaml cluster) {
     /** {@code wal_receiver_timeout}, {@code wal_sender_timeout} or {@code wal_retrieve_retry_interval}, which all default to 5 s. */
     public Duration walTimer(String name) {
         return cluster.textAt("spec", "postgresql", "parameters", name)
-                .flatMap(text -> DurationText.timer(text, Duration.ofMillis(1)))
+                .flatMap(text -> TimerText.read(text, Duration.ofMillis(1)))
                 .orElse(Duration.ofSeconds(5));
     }
 
     /** A Pooler's {@code server_login_retry} or {@code server_connect_timeout}, which both default to 15 s. */
     public static Duration poolerTimer(Yaml pooler, String name) {
         return pooler.textAt("spec", "pgbouncer", "parameters", name)
-                .flatMap(text -> DurationText.timer(text, Duration.ofSeconds(1)))
+                .flatMap(text -> TimerText.read(text, Duration.ofSeconds(1)))
                 .orElse(Duration.ofSeconds(15));
     }
 

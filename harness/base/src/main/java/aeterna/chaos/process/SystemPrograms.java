@@ -1,6 +1,6 @@
 package aeterna.chaos.process;
 
-import aeterna.chaos.format.LastLines;
+import aeterna.chaos.model.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
 import java.io.BufferedReader;

@@ -100,7 +100,7 @@ class ConsistencyWorkloadsTest {
                 assertThat(reader.done()).isTrue();
             }
         }
-        assertThat(store.containers).isZero();
+        assertThat(store.containers).hasValue(0);
         assertThat(cluster.listener).isNull();
         return new History(entries);
     }
@@ -297,7 +297,7 @@ class ConsistencyWorkloadsTest {
         store.printed = line -> line.replaceAll(real, faked);
 
         assertThatThrownBy(this::start).isInstanceOf(Problem.class).hasMessageContaining(message);
-        assertThat(store.containers).isZero();
+        assertThat(store.containers).hasValue(0);
     }
 
     @Test
@@ -312,6 +312,6 @@ class ConsistencyWorkloadsTest {
         store.down.add(REPLICA);
 
         assertThatThrownBy(this::start).isInstanceOf(Problem.class).hasMessageContainingAll("db-1", "refused");
-        assertThat(store.containers).isZero();
+        assertThat(store.containers).hasValue(0);
     }
 }

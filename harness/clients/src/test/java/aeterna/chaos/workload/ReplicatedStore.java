@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
@@ -36,7 +37,9 @@ final class ReplicatedStore {
 
     Duration latency = Duration.ofMillis(2);
     boolean ignoresAddress;
-    int containers;
+
+    /** The processes are closed in parallel. */
+    final AtomicInteger containers = new AtomicInteger();
 
     private final SimulatedTime time;
 
@@ -53,7 +56,7 @@ final class ReplicatedStore {
     UserProgram program(Map<String, String> variables) {
         var address = ignoresAddress ? PRIMARY : variables.getOrDefault("CHAOS_HOST", PRIMARY);
         return listener -> {
-            containers++;
+            containers.incrementAndGet();
             return new UserProgram.RunningProgram() {
                 private boolean closed;
 
@@ -70,7 +73,7 @@ final class ReplicatedStore {
 
                 @Override
                 public void close() {
-                    containers -= closed ? 0 : 1;
+                    containers.addAndGet(closed ? 0 : -1);
                     closed = true;
                 }
             };

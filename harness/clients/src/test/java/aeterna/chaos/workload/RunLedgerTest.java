@@ -163,7 +163,7 @@ class RunLedgerTest {
                 throw new AssertionError(stopped);
             }
         }
-        assertThat(registers.containers).isZero();
+        assertThat(registers.containers).hasValue(0);
         return new History(entries);
     }
 

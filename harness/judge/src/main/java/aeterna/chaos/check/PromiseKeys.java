@@ -3,7 +3,6 @@ package aeterna.chaos.check;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
-import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.HashSet;
@@ -154,8 +153,8 @@ final class PromiseKeys {
         }
         limits.map().forEach((client, limit) -> {
             context.readInstances(limits.key(client));
-            context.add(Promises.staleReadsAtMost(
-                    client, ValueType.text().map(DurationText::parseOrZero).read(limit)));
+            context.add(
+                    Promises.staleReadsAtMost(client, ValueType.durationOrZero().read(limit)));
         });
     }
 

@@ -69,6 +69,12 @@ public final class ValueType<T> {
         return text().map(DurationText::parse).named("duration");
     }
 
+    /** A duration that may be zero. */
+    @API(status = INTERNAL)
+    public static ValueType<Duration> durationOrZero() {
+        return quantity().map(DurationText::parseOrZero).named("duration");
+    }
+
     /** A percentage, as a fraction: {@code 5%} is 0.05. */
     public static ValueType<Double> percentage() {
         return custom("percentage", "{'type': 'string', 'pattern': '%$'}", value -> {

@@ -1,24 +1,18 @@
 package aeterna.chaos.time;
 
 import aeterna.chaos.model.Problem;
-import java.math.BigDecimal;
+import aeterna.chaos.model.TimerText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Formats and parses durations: {@code 0.4 s}, {@code 47 s}, {@code 5 min 12 s}, {@code 1 h 3 min}. */
 public final class DurationText {
-    private static final Pattern PART =
-            Pattern.compile("\\G(\\d{1,12}+(?:\\.\\d{1,9}+)?|\\.\\d{1,9}+)\\s*+(\\p{L}++|$)\\s*+");
 
     private static final Map<String, Duration> UNITS = units(Map.of(
             ChronoUnit.MILLIS, "ms msec msecs millisecond milliseconds",
@@ -26,34 +20,8 @@ public final class DurationText {
             ChronoUnit.MINUTES, "m min mins minute minutes",
             ChronoUnit.HOURS, "h hr hrs hour hours"));
 
-    /** The units of Go, Prometheus, PostgreSQL and PgBouncer. Prometheus' year has 365 days. */
-    private static final Map<String, Duration> TIMER_UNITS = Map.of(
-            "us",
-            Duration.ofNanos(1_000),
-            "µs",
-            Duration.ofNanos(1_000),
-            "ms",
-            Duration.ofMillis(1),
-            "s",
-            Duration.ofSeconds(1),
-            "min",
-            Duration.ofMinutes(1),
-            "m",
-            Duration.ofMinutes(1),
-            "h",
-            Duration.ofHours(1),
-            "d",
-            Duration.ofDays(1),
-            "w",
-            Duration.ofDays(7),
-            "y",
-            Duration.ofDays(365));
-
     /** Keeps sums of a few durations within a long of nanoseconds. */
     private static final Duration LONGEST = Duration.ofMinutes(10_000_000);
-
-    /** A number with its unit. */
-    private record Part(BigDecimal amount, Duration unit) {}
 
     private DurationText() {}
 
@@ -103,53 +71,16 @@ public final class DurationText {
         if (written.equals("0")) {
             return Duration.ZERO;
         }
-        return parts(written, UNITS::get)
+        return TimerText.parts(written, UNITS::get)
                 .filter(DurationText::descending)
-                .map(DurationText::sum)
+                .map(TimerText::sum)
                 .filter(sum -> sum.toNanos() % 1_000_000 == 0 && sum.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> invalid(text));
     }
 
-    /**
-     * Parses a timer of another program, such as {@code 1m30s}, {@code 1min}, {@code 7d} or {@code 15}; empty if the text is invalid.
-     *
-     * @param unit the unit of a number that has none
-     */
-    public static Optional<Duration> timer(String text, Duration unit) {
-        return parts(text.strip(), name -> name.isEmpty() ? unit : TIMER_UNITS.get(name))
-                .map(DurationText::sum);
-    }
-
-    /** A timer in seconds, which is also its default unit. */
-    public static Optional<Double> timerSeconds(String text) {
-        return timer(text, Duration.ofSeconds(1)).map(time -> time.toMillis() / 1e3);
-    }
-
-    /** Empty unless the whole text consists of numbers with known units. */
-    private static Optional<List<Part>> parts(String text, Function<String, Duration> units) {
-        var parts = new ArrayList<Part>();
-        var end = 0;
-        for (var part = PART.matcher(text); part.find(); end = part.end()) {
-            var unit = units.apply(part.group(2));
-            if (unit == null) {
-                return Optional.empty();
-            }
-            parts.add(new Part(new BigDecimal(part.group(1)), unit));
-        }
-        return parts.isEmpty() || end < text.length() ? Optional.empty() : Optional.of(parts);
-    }
-
-    private static boolean descending(List<Part> parts) {
+    private static boolean descending(List<TimerText.Part> parts) {
         return IntStream.range(1, parts.size())
                 .allMatch(i -> parts.get(i).unit().compareTo(parts.get(i - 1).unit()) < 0);
-    }
-
-    private static Duration sum(List<Part> parts) {
-        var nanos = parts.stream()
-                .map(part ->
-                        part.amount().multiply(BigDecimal.valueOf(part.unit().toNanos())))
-                .reduce(BigDecimal.ZERO, BigDecimal::add);
-        return Duration.ofNanos(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
     }
 
     private static Map<String, Duration> units(Map<ChronoUnit, String> names) {

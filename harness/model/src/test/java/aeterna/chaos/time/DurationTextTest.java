@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.TimerText;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,14 +48,14 @@ class DurationTextTest {
         "1d, 86400000"
     })
     void timersOfOtherProgramsAreRead(String text, long millis) {
-        assertThat(DurationText.timer(text, Duration.ofMillis(1))).hasValue(Duration.ofMillis(millis));
+        assertThat(TimerText.read(text, Duration.ofMillis(1))).hasValue(Duration.ofMillis(millis));
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "soon", "5 seconds", "5S", "-5s", "1 2", "{{ .Values.timeout }}", "99999999999999999999"})
     void anInvalidTimerIsEmpty(String text) {
-        assertThat(DurationText.timerSeconds(text)).isEmpty();
+        assertThat(TimerText.seconds(text)).isEmpty();
     }
 
     @ParameterizedTest

@@ -1,6 +1,6 @@
 package aeterna.chaos.doctor;
 
-import aeterna.chaos.format.LastLines;
+import aeterna.chaos.model.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;

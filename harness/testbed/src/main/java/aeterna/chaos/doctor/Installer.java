@@ -1,8 +1,8 @@
 package aeterna.chaos.doctor;
 
 import aeterna.chaos.doctor.Diagnosis.AutoFix;
-import aeterna.chaos.format.LastLines;
 import aeterna.chaos.image.GoToolchain;
+import aeterna.chaos.model.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;

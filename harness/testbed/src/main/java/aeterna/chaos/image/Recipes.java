@@ -2,8 +2,8 @@ package aeterna.chaos.image;
 
 import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.model.testbed.ImageReference;
-import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -295,7 +295,7 @@ public final class Recipes {
     }
 
     private static Duration duration(Yaml value) {
-        return DurationText.timer(value.text(), Duration.ofSeconds(1))
+        return TimerText.read(value.text(), Duration.ofSeconds(1))
                 .orElseThrow(() -> value.problem(
                         "invalid duration '" + value.text() + "'", "Write seconds or minutes, such as 40s or 5m30s."));
     }

@@ -2,7 +2,7 @@ package aeterna.chaos.workload.process;
 
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.cluster.UserProgram;
-import aeterna.chaos.format.LastLines;
+import aeterna.chaos.model.LastLines;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalInt;

@@ -2,7 +2,7 @@ package aeterna.chaos.custom.deploy;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.change.TestbedShell;
-import aeterna.chaos.format.LastLines;
+import aeterna.chaos.model.LastLines;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeployStep.CommandStep;

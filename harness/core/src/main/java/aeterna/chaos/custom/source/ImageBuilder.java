@@ -1,7 +1,7 @@
 package aeterna.chaos.custom.source;
 
-import aeterna.chaos.format.LastLines;
 import aeterna.chaos.image.ImageResolver;
+import aeterna.chaos.model.LastLines;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.process.Invocation;

@@ -23,8 +23,7 @@ public record StepSpec(
         EventWait after,
         EventWait until) {
     /** The type of {@code at}. */
-    public static final ValueType<Duration> DURATION_OR_ZERO =
-            ValueType.quantity().map(DurationText::parseOrZero).named("duration");
+    public static final ValueType<Duration> DURATION_OR_ZERO = ValueType.durationOrZero();
 
     /** A step that waits for no event. */
     public StepSpec(Duration at, Optional<Duration> duration, boolean sameTarget, FaultSpec fault) {

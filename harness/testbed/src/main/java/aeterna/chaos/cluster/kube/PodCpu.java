@@ -1,7 +1,7 @@
 package aeterna.chaos.cluster.kube;
 
 import aeterna.chaos.model.AutoscalerReading.CpuUse;
-import aeterna.chaos.time.DurationText;
+import aeterna.chaos.model.TimerText;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -82,7 +82,7 @@ record PodCpu(JsonNode pods, JsonNode metrics, Instant now) {
         var window = metric.path("window").asString("");
         return instant(metric.path("timestamp"))
                 .orElseThrow()
-                .minus(DurationText.timer(window, Duration.ZERO).orElse(Duration.ZERO));
+                .minus(TimerText.read(window, Duration.ZERO).orElse(Duration.ZERO));
     }
 
     private static Stream<JsonNode> usage(JsonNode metric) {

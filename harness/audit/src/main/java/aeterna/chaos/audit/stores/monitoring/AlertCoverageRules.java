@@ -10,7 +10,7 @@ import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
-import aeterna.chaos.time.DurationText;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -43,7 +43,7 @@ public final class AlertCoverageRules {
         var urgent = URGENT.contains(rule.written().textAt("labels", "severity").orElse(""));
         if (urgent
                 && rule.metrics().stream().anyMatch(AVAILABILITY.asPredicate())
-                && DurationText.timerSeconds(waits).orElse(0.0) > PostgresCluster.PROMISED) {
+                && TimerText.seconds(waits).orElse(0.0) > PostgresCluster.PROMISED) {
             findings.at(
                     rule.written().get("for"),
                     rule.name(),
@@ -65,7 +65,7 @@ public final class AlertCoverageRules {
     private static void longScrapeInterval(Yaml text, Manifests manifests, Findings findings) {
         for (var file : ConfigTexts.documents(text, "scrape_configs:")) {
             var interval = file.textAt("global", "scrape_interval").orElse("1m");
-            if (DurationText.timerSeconds(interval).orElse(0.0) > PostgresCluster.PROMISED) {
+            if (TimerText.seconds(interval).orElse(0.0) > PostgresCluster.PROMISED) {
                 findings.at(
                         text,
                         "Prometheus",

@@ -7,7 +7,7 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.ConfigTexts;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.audit.stores.settings.QdrantPeers;
-import aeterna.chaos.time.DurationText;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashMap;
 import java.util.Optional;
@@ -154,7 +154,7 @@ public final class AlertExpressionRules {
     private static void shortRateWindow(Manifests manifests, Findings findings) {
         var intervals = ConfigTexts.of(manifests).stream()
                 .flatMap(text -> ConfigTexts.documents(text, "scrape_configs:").stream())
-                .mapToDouble(file -> DurationText.timerSeconds(
+                .mapToDouble(file -> TimerText.seconds(
                                 file.textAt("global", "scrape_interval").orElse("1m"))
                         .orElse(0.0))
                 .filter(seconds -> seconds > 0)
@@ -165,7 +165,7 @@ public final class AlertExpressionRules {
                         .results()
                         .map(range -> range.group(1))
                         .filter(range ->
-                                DurationText.timerSeconds(range).orElse(Double.MAX_VALUE) < 2 * intervals.getAsDouble())
+                                TimerText.seconds(range).orElse(Double.MAX_VALUE) < 2 * intervals.getAsDouble())
                         .findFirst()
                         .ifPresent(range -> findings.at(
                                 rule.place(),

@@ -5,8 +5,8 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
+import aeterna.chaos.model.TimerText;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 
 /** The rules for the timers and probes of a CloudNativePG failover. */
@@ -31,7 +31,7 @@ public final class FailoverRules {
     private static void shortWalReceiverTimeout(PostgresCluster cluster, Manifests manifests, Findings findings) {
         var timeout = cluster.settings().walTimer("wal_receiver_timeout");
         var unreadable = cluster.parameter("wal_receiver_timeout")
-                .filter(text -> DurationText.timerSeconds(text).isEmpty());
+                .filter(text -> TimerText.seconds(text).isEmpty());
         if (cluster.settings().confirming() > 0
                 && unreadable.isEmpty()
                 && timeout.toMillis() / 1e3 < MIN_RECEIVER_TIMEOUT) {

@@ -1,4 +1,4 @@
-package aeterna.chaos.format;
+package aeterna.chaos.model;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
