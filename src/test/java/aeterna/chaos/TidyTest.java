@@ -29,7 +29,7 @@ class TidyTest {
 
     /** Programs of an earlier release stay as they were. */
     private static final Set<String> NOT_OURS =
-            Set.of(".git", "target", "reports", ".idea", "bin", ".chaos", "node_modules", "released");
+            Set.of(".git", "target", "reports", ".idea", "bin", ".chaos", "node_modules", "stored");
 
     private static final Set<String> GENERATED = Set.of("go.sum");
 

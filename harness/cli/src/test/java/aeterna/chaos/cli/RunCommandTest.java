@@ -240,7 +240,7 @@ class RunCommandTest {
                         "--trials=auto",
                         "--trial-budget=10m",
                         "--gate",
-                        "--baseline=src/test/released/9f2acc17/baseline.json",
+                        "--baseline=src/test/stored/9f2acc17/baseline.json",
                         "--max-slowdown=50")
                 .trials();
         assertThat(trials.budget()).contains(Duration.ofMinutes(10));
@@ -260,7 +260,7 @@ class RunCommandTest {
     void anOptionOfTheGateImpliesItAndDemandsTheBaseline() {
         assertThat(request("--gate").trials().gate().orElseThrow().requested()).isFalse();
         assertThat(request("--baseline="
-                                + Path.of(System.getProperty("chaos.home"), "src/test/released/9f2acc17/baseline.json"))
+                                + Path.of(System.getProperty("chaos.home"), "src/test/stored/9f2acc17/baseline.json"))
                         .trials()
                         .gate()
                         .orElseThrow()
@@ -338,7 +338,7 @@ class RunCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--trials=1", "--baseline=src/test/released/9f2acc17/baseline.json"})
+    @ValueSource(strings = {"--trials=1", "--baseline=src/test/stored/9f2acc17/baseline.json"})
     void anOptionThatContradictsAReferenceIsRefused(String option) {
         assertThatThrownBy(() -> request("--against=main", option))
                 .isInstanceOf(Problem.class)

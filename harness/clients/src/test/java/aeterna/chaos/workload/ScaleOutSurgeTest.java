@@ -185,7 +185,7 @@ class ScaleOutSurgeTest {
                 "refused",
                 "",
                 0,
-                null));
+                Op.ReadResult.UNCHECKED));
         pass(9, 0.3);
         assertThat(left()).isEmpty();
 

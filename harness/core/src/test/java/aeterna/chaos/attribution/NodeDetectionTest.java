@@ -70,7 +70,9 @@ class NodeDetectionTest {
                         Optional.of(outage.measured()),
                         Duration.ZERO,
                         "too slow",
-                        List.of(outage)),
+                        List.of(outage),
+                        "recovery",
+                        Reason.VIOLATED),
                 new Entry.Judged(at(200), Verdict.BROKEN, "too slow", Reason.NONE)));
     }
 

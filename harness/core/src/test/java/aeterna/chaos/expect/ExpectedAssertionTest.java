@@ -8,6 +8,8 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Result;
 import aeterna.chaos.yaml.Yaml;
@@ -47,7 +49,16 @@ class ExpectedAssertionTest {
     }
 
     private static Finding finding(String promise, Verdict verdict) {
-        return new Finding(promise, verdict, Optional.empty(), Optional.empty(), Duration.ZERO, "because", List.of());
+        return new Finding(
+                promise,
+                verdict,
+                Optional.empty(),
+                Optional.empty(),
+                Duration.ZERO,
+                "because",
+                List.of(),
+                PromiseIds.ofText(promise),
+                Reason.defaultFor(verdict));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.expect.Tally;
+import aeterna.chaos.format.migration.FirstFormat;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;

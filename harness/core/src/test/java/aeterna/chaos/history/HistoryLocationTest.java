@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HistoryLocationTest {
-    private final List<History> samples = HistoryFile.read(Path.of("src/test/released/92a772fd/history.jsonl"));
+    private final List<History> samples = HistoryFile.read(Path.of("src/test/stored/92a772fd/history.jsonl"));
 
     @TempDir
     Path folder;

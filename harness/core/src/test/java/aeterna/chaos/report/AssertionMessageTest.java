@@ -12,6 +12,7 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
@@ -51,7 +52,9 @@ class AssertionMessageTest {
                         Optional.of(Duration.ofMillis(millis)),
                         Duration.ZERO,
                         "GET / timed out",
-                        List.of())
+                        List.of(),
+                        "recoveryTime",
+                        Reason.defaultFor(verdict))
                 .asStandalone();
     }
 

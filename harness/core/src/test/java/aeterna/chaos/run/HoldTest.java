@@ -14,6 +14,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HoldTest extends RunnerRig {
     private record Waiting(Duration needed) implements Promise {
         @Override
+        public String id() {
+            return "waiting";
+        }
+
+        @Override
         public Duration hold(History soFar) {
             return needed;
         }

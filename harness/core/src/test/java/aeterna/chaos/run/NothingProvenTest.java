@@ -340,6 +340,11 @@ class NothingProvenTest extends RunnerRig {
     void aCheckerThatCrashes() {
         var crashing = new Promise() {
             @Override
+            public String id() {
+                return "allIsWell";
+            }
+
+            @Override
             public Optional<Duration> limit() {
                 return Optional.empty();
             }

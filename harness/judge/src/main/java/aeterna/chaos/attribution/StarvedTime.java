@@ -1,6 +1,7 @@
 package aeterna.chaos.attribution;
 
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.FormatRule;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Quantile;
 import aeterna.chaos.model.RunEvent;
@@ -19,8 +20,6 @@ import org.apache.commons.lang3.ObjectUtils;
  * or the machine's steal time.
  */
 public final class StarvedTime {
-    /** Earlier formats have no measured waiting. They were judged by utilisation, and their reports keep explaining that verdict. */
-    private static final int FIRST_MEASURED_FORMAT = 3;
 
     /** A shorter wait within one sample is no stall, however quiet the host usually is. */
     private static final Duration SHORTEST_STALL = Duration.ofMillis(250);
@@ -85,7 +84,7 @@ public final class StarvedTime {
 
     /** Whether the history has measured waiting, as opposed to utilisation. */
     public static boolean measured(History history) {
-        return history.began().format() >= FIRST_MEASURED_FORMAT;
+        return FormatRule.MEASURED_CPU_WAITS.appliesTo(history);
     }
 
     /** Whether the measured waiting excludes what the pods of a node caused themselves. */

@@ -105,9 +105,9 @@ public record Baseline(
             KeptRate trials,
             boolean missesKnown,
             SortedMap<String, PromiseRecord> promises,
-            Integer fittedPercent) {
+            int fittedPercent) {
         public ScenarioBaseline {
-            fittedPercent = Objects.requireNonNullElse(fittedPercent, ExperimentConditions.FULL_RATE);
+
             if (fittedPercent < 1 || fittedPercent > ExperimentConditions.FULL_RATE) {
                 throw new IllegalArgumentException("fitted_percent must be from 1 to 100, not " + fittedPercent);
             }
@@ -115,16 +115,6 @@ public record Baseline(
             Objects.requireNonNull(trials, "a scenario has no trials");
             promises.values().forEach(Objects::requireNonNull);
             promises = Collections.unmodifiableSortedMap(new TreeMap<>(promises));
-        }
-
-        /** One of format 1 or 2: a verdict, and every trial's times by the promise's text. */
-        public ScenarioBaseline(Verdict verdict, SortedMap<String, List<Long>> measuredMs) {
-            this(
-                    verdict,
-                    BaselineFile.trials(verdict, measuredMs),
-                    verdict != Verdict.BROKEN,
-                    BaselineFile.promises(verdict, measuredMs),
-                    ExperimentConditions.FULL_RATE);
         }
 
         static ScenarioBaseline of(Series series) {
@@ -142,7 +132,7 @@ public record Baseline(
 
         /** Whether both have trials, at different request rates. */
         boolean hasOtherLoad(ScenarioBaseline other) {
-            return trials.of() > 0 && other.trials.of() > 0 && !fittedPercent.equals(other.fittedPercent);
+            return trials.of() > 0 && other.trials.of() > 0 && fittedPercent != other.fittedPercent;
         }
 
         private static boolean judged(History history) {

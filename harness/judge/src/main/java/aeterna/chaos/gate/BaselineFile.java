@@ -1,5 +1,6 @@
 package aeterna.chaos.gate;
 
+import aeterna.chaos.format.migration.Migration;
 import aeterna.chaos.gate.Baseline.ScenarioBaseline;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Problem;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.function.FailableSupplier;
 import tools.jackson.core.JacksonException;
@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class BaselineFile {
     private static final int FORMAT = 3;
     private static final String FORMAT_KEY = "format";
-    private static final Pattern LIMIT = Pattern.compile("\\b(\\d+(?:\\.\\d+)?) (s|min)\\b");
+    
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -47,7 +47,7 @@ final class BaselineFile {
 
         Baseline migrated() {
             var migrated = new TreeMap<String, ScenarioBaseline>();
-            scenarios.forEach((name, old) -> migrated.put(name, new ScenarioBaseline(old.verdict(), old.measuredMs())));
+            scenarios.forEach((name, old) -> migrated.put(name, old.migrated()));
             return new Baseline(runs, provider, topology, profile, migrated);
         }
     }
@@ -56,6 +56,15 @@ final class BaselineFile {
         OldScenario {
             Objects.requireNonNull(verdict, "a scenario has no verdict");
             measuredMs.replaceAll((text, times) -> List.copyOf(times));
+        }
+
+        ScenarioBaseline migrated() {
+            return new ScenarioBaseline(
+                    verdict,
+                    trials(verdict, measuredMs),
+                    verdict != Verdict.BROKEN,
+                    promises(verdict, measuredMs),
+                    ExperimentConditions.FULL_RATE);
         }
     }
 
@@ -73,13 +82,7 @@ final class BaselineFile {
                         file + " has baseline format " + format + ", but this version supports formats up to " + FORMAT,
                         "Use the version that wrote it, or record a new baseline with `./chaos baseline`.");
             }
-            tree.putIfAbsent("substitutes", tree.nullNode());
-            tree.putIfAbsent("host", tree.nullNode());
-            tree.putIfAbsent("shipped", tree.booleanNode(false));
-            tree.putIfAbsent("fault_revision", tree.numberNode(1));
-            tree.putIfAbsent("rate_percent", tree.numberNode(ExperimentConditions.FULL_RATE));
-            tree.putIfAbsent("capabilities", tree.arrayNode());
-            tree.putIfAbsent("assumed", tree.arrayNode());
+            addOptionalKeys(tree);
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(
@@ -89,17 +92,31 @@ final class BaselineFile {
         }
     }
 
-    static String json(Baseline baseline) {
+    private static void addOptionalKeys(ObjectNode tree) {
+tree.putIfAbsent("shipped", tree.booleanNode(false));
+tree.putIfAbsent("fault_revision", tree.numberNode(1));
+tree.putIfAbsent("rate_percent", tree.numberNode(ExperimentConditions.FULL_RATE));
+tree.putIfAbsent("capabilities", tree.arrayNode());
+tree.putIfAbsent("assumed", tree.arrayNode());
+for (var scenario : tree.path("scenarios")) {
+if (scenario instanceof ObjectNode keys && !keys.hasNonNull("fitted_percent")) {
+keys.put("fitted_percent", ExperimentConditions.FULL_RATE);
+}
+}
+}
+
+static String json(Baseline baseline) {
         var tree = MAPPER.createObjectNode().put(FORMAT_KEY, FORMAT);
         tree.setAll(MAPPER.<ObjectNode>valueToTree(baseline));
         return MAPPER.writeValueAsString(tree) + "\n";
     }
 
     /** The promises of an old scenario by id. A time above the limit in the promise's text was a miss. */
-    static SortedMap<String, PromiseRecord> promises(Verdict verdict, SortedMap<String, List<Long>> timesByText) {
+    private static SortedMap<String, PromiseRecord> promises(
+            Verdict verdict, SortedMap<String, List<Long>> timesByText) {
         var promises = new TreeMap<String, PromiseRecord>();
         timesByText.forEach((text, times) -> {
-            var limit = verdict == Verdict.HELD ? Double.POSITIVE_INFINITY : limitMillis(text);
+            var limit = verdict == Verdict.HELD ? Double.POSITIVE_INFINITY : PromiseRecord.limitMillis(text);
             var kept = (int) times.stream().filter(time -> time <= limit).count();
             promises.merge(
                     PromiseIds.ofText(text),
@@ -110,7 +127,7 @@ final class BaselineFile {
     }
 
     /** The kept-rate of an old scenario. If no time explains why it was BROKEN, every trial counts as a miss. */
-    static KeptRate trials(Verdict verdict, SortedMap<String, List<Long>> timesByText) {
+    private static KeptRate trials(Verdict verdict, SortedMap<String, List<Long>> timesByText) {
         var trials = Math.max(
                 1, timesByText.values().stream().mapToInt(List::size).max().orElse(0));
         var missed = promises(verdict, timesByText).values().stream()
@@ -122,12 +139,5 @@ final class BaselineFile {
             case BROKEN -> new KeptRate(missed == 0 ? 0 : trials - missed, trials);
             case VOID -> KeptRate.NONE;
         };
-    }
-
-    static double limitMillis(String text) {
-        var limit = LIMIT.matcher(text);
-        return limit.find()
-                ? Double.parseDouble(limit.group(1)) * (limit.group(2).equals("s") ? 1_000 : 60_000)
-                : Double.POSITIVE_INFINITY;
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
  * @param never how often it was BROKEN without a time, because what it waits for never happened
  */
 public record PromiseRecord(String text, KeptRate trials, List<Long> measuredMs, int never) {
+    private static final Pattern LIMIT = Pattern.compile("\\b(\\d+(?:\\.\\d+)?) (s|min)\\b");
+
     /** @throws IllegalArgumentException when a time or a count is negative */
     public PromiseRecord {
         Objects.requireNonNull(text, "a promise has no text");
@@ -73,6 +76,13 @@ public record PromiseRecord(String text, KeptRate trials, List<Long> measuredMs,
 
     /** The limit that the text states; infinite if it states none. */
     public double limitMillis() {
-        return BaselineFile.limitMillis(text);
+        return limitMillis(text);
+    }
+
+    static double limitMillis(String text) {
+        var limit = LIMIT.matcher(text);
+        return limit.find()
+                ? Double.parseDouble(limit.group(1)) * (limit.group(2).equals("s") ? 1_000 : 60_000)
+                : Double.POSITIVE_INFINITY;
     }
 }

@@ -1,6 +1,7 @@
 package aeterna.chaos.history;
 
 import aeterna.chaos.format.JsonLines;
+import aeterna.chaos.format.migration.FirstFormat;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;

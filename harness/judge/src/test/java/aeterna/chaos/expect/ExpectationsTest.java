@@ -13,6 +13,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.verdict.trial.Series;
@@ -34,7 +35,7 @@ class ExpectationsTest {
 
     @Test
     void expectationsOfTheFirstReleaseMeanTheSame() {
-        var expectations = Expectations.read(Path.of("src/test/released/scenarios/expected.yaml"));
+        var expectations = Expectations.read(Path.of("src/test/stored/scenarios/expected.yaml"));
 
         assertThat(expectations.of("ZoneDrainScenario.everyPodReschedules", "recommended", "k3s-offline", "k3s"))
                 .hasToString("BROKEN: a pod whose volume is on a drained node runs nowhere else;"
@@ -185,7 +186,16 @@ class ExpectationsTest {
     }
 
     private static Finding finding(String promise, Verdict verdict) {
-        return new Finding(promise, verdict, Optional.empty(), Optional.empty(), Duration.ZERO, "because", List.of());
+        return new Finding(
+                promise,
+                verdict,
+                Optional.empty(),
+                Optional.empty(),
+                Duration.ZERO,
+                "because",
+                List.of(),
+                PromiseIds.ofText(promise),
+                Reason.defaultFor(verdict));
     }
 
     @ParameterizedTest

@@ -104,7 +104,7 @@ class BaselineTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/test/released/reports", "harness/core/src/test/resources/history-format-1"})
+    @ValueSource(strings = {"src/test/stored/reports", "harness/core/src/test/resources/history-format-1"})
     void anOldBaselineKeepsEveryVerdictAndTimeUnderPromiseIds(String place) throws IOException {
         var path = Path.of(place, "baseline.json");
         var baseline = Baseline.read(path).orElseThrow();
@@ -121,7 +121,7 @@ class BaselineTest {
 
     @Test
     void theBaselineThatWasShippedOpensButIsNotTheUsers() throws IOException {
-        var shipped = Path.of("src/test/released/9f2acc17/baseline.json");
+        var shipped = Path.of("src/test/stored/9f2acc17/baseline.json");
         var baseline = Baseline.read(shipped).orElseThrow();
         assertThat(baseline.scenarios().values())
                 .anyMatch(scenario -> scenario.promises().containsKey("recoveryTime"));

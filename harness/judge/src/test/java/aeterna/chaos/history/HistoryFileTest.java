@@ -145,7 +145,9 @@ class HistoryFileTest {
                         Optional.of(Duration.ofMillis(47_300)),
                         Duration.ofMillis(20),
                         "because",
-                        List.of(new Outage("write", 1, 2, seconds, seconds, false, true))))
+                        List.of(new Outage("write", 1, 2, seconds, seconds, false, true)),
+                        "recoveryTime",
+                        Reason.NONE))
                 .add(new Entry.ClientEnded(11, "write"))
                 .add(new RunEvent.ActedAgain(11))
                 .add(new Transaction(

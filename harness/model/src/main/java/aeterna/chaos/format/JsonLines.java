@@ -1,5 +1,6 @@
 package aeterna.chaos.format;
 
+import aeterna.chaos.format.migration.MigrationModule;
 import aeterna.chaos.model.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,8 +27,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param <T> what a line holds: a record, or a sealed interface of records
  */
 public final class JsonLines<T> implements LineWriter<T> {
-    static final JsonMapper MAPPER =
-            JsonMapper.builder().annotationIntrospector(new SealedTypes()).build();
+    static final JsonMapper MAPPER = JsonMapper.builder()
+            .annotationIntrospector(new SealedTypes())
+            .addModule(new MigrationModule())
+            .build();
 
     private static final int CHUNK = 64 * 1024;
 

@@ -1,7 +1,10 @@
 package aeterna.chaos.format;
 
 import aeterna.chaos.model.Problem;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Single records as JSON, in the form that they have in a file of {@link JsonLines}. */
 public final class JsonText {
@@ -12,14 +15,27 @@ public final class JsonText {
         return JsonLines.MAPPER.writeValueAsString(value);
     }
 
+    /** Reads a record whose JSON tree is converted first. */
+    public static <T extends Record> T read(String text, Class<T> type, Consumer<JsonNode> migration) {
+        return read(type, () -> {
+            var tree = JsonLines.MAPPER.readTree(text);
+            migration.accept(tree);
+            return JsonLines.MAPPER.readerFor(type).readValue(tree);
+        });
+    }
+
     /**
      * Reads a record.
      *
      * @throws Problem when the text is none of that type
      */
     public static <T extends Record> T read(String text, Class<T> type) {
+        return read(type, () -> JsonLines.MAPPER.readValue(text, type));
+    }
+
+    private static <T> T read(Class<T> type, Supplier<T> reader) {
         try {
-            return JsonLines.MAPPER.readValue(text, type);
+            return reader.get();
         } catch (JacksonException malformed) {
             throw new Problem(
                     "invalid " + type.getSimpleName() + ": " + malformed.getOriginalMessage(),

@@ -38,8 +38,8 @@ public record Client(
         Optional<Duration> expiry,
         ClientOrigin origin,
         String label,
-        Boolean reportsDisconnects,
-        Boolean sendsWrites) {
+        boolean reportsDisconnects,
+        boolean sendsWrites) {
     private static final Duration SETTLED = Duration.ofSeconds(2);
     /** Shorter delays are ordinary scheduling jitter. */
     private static final Duration JITTER = Duration.ofMillis(50);
@@ -52,16 +52,8 @@ public record Client(
             throw new IllegalArgumentException("the client '" + name
                     + "' needs a positive request interval, a positive deadline and an in-flight limit of at least 1");
         }
-        // Older histories lack these fields.
-        vantage = vantage == null ? "" : vantage;
-        process = process == null ? "" : process;
-        latencyLimit = latencyLimit == null ? deadline : latencyLimit;
-        caveat = caveat == null ? "" : caveat;
-        operation = operation == null || operation.isEmpty() ? name : operation;
-        origin = origin == null ? OlderHistories.origin(name) : origin;
-        label = label == null ? OlderHistories.label(name) : label;
-        reportsDisconnects = Boolean.TRUE.equals(reportsDisconnects);
-        sendsWrites = kind == Op.Kind.WRITE || Boolean.TRUE.equals(sendsWrites);
+        operation = operation.isEmpty() ? name : operation;
+        sendsWrites = kind == Op.Kind.WRITE || sendsWrites;
     }
 
     /** A client that writes only if its kind says so. */
@@ -80,7 +72,7 @@ public record Client(
             Optional<Duration> expiry,
             ClientOrigin origin,
             String label,
-            Boolean reportsDisconnects) {
+            boolean reportsDisconnects) {
         this(
                 name,
                 kind,
@@ -100,34 +92,7 @@ public record Client(
                 false);
     }
 
-    /** A client as older histories store it: its origin and label follow from its name. */
-    public Client(
-            String name,
-            Op.Kind kind,
-            Op.Connection connection,
-            Duration spacing,
-            Duration deadline,
-            int cap,
-            String vantage,
-            String process) {
-        this(
-                name,
-                kind,
-                connection,
-                spacing,
-                deadline,
-                cap,
-                vantage,
-                process,
-                deadline,
-                "",
-                "",
-                Optional.empty(),
-                null,
-                null,
-                false);
-    }
-
+    /** A client whose origin and label follow from its name. */
     public Client(
             String name,
             Op.Kind kind,
@@ -136,7 +101,22 @@ public record Client(
             Duration deadline,
             int cap,
             String vantage) {
-        this(name, kind, connection, spacing, deadline, cap, vantage, "");
+        this(
+                name,
+                kind,
+                connection,
+                spacing,
+                deadline,
+                cap,
+                vantage,
+                "",
+                deadline,
+                "",
+                "",
+                Optional.empty(),
+                ClientOrigin.ofClient(name),
+                ClientOrigin.labelOfClient(name),
+                false);
     }
 
     public Client(String name, Op.Kind kind, Op.Connection connection, Duration spacing, Duration deadline, int cap) {

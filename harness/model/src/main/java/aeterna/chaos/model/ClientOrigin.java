@@ -13,6 +13,17 @@ public record ClientOrigin(String endpoint, String place) {
         return new ClientOrigin(endpoint, "");
     }
 
+    /** The inverse of {@link #clientName}, for a client of which only the name is known. */
+    public static ClientOrigin ofClient(String name) {
+        var parts = name.replaceFirst(" (read|write) \\w+( \\d+)?$", "").split(" from ", 2);
+        return new ClientOrigin(parts[0], parts.length > 1 ? parts[1] : "");
+    }
+
+    /** The {@link #clientLabel} of a client of which only the name is known. */
+    public static String labelOfClient(String name) {
+        return "client " + name.replaceFirst("^(.*) (read|write) (new|reused)\\b(.*)", "$1$4 ($2s, $3 connections)");
+    }
+
     /** Whether the endpoint has that name, or is a further one of that component, such as {@code postgres replicas}. */
     public boolean belongsTo(String name) {
         return endpoint.equals(name) || endpoint.startsWith(name + " ");

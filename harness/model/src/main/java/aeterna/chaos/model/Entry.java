@@ -65,13 +65,11 @@ public sealed interface Entry
             String fault,
             Hold hold,
             List<String> promises,
-            Integer format,
+            int format,
             JudgeSettings judging)
             implements Timed {
         public Began {
             promises = List.copyOf(promises);
-            format = format == null ? 1 : format;
-            judging = judging == null ? JudgeSettings.DEFAULT : judging;
         }
 
         public Began(
@@ -98,10 +96,9 @@ public sealed interface Entry
      * @param outOfReach the promises whose limit is below it
      * @param avoidable true if it is only the time that Kubernetes needs to detect a failed node, which clients may not have to wait for
      */
-    record FloorComputed(long at, Floor floor, List<String> outOfReach, Boolean avoidable) implements Timed {
+    record FloorComputed(long at, Floor floor, List<String> outOfReach, boolean avoidable) implements Timed {
         public FloorComputed {
-            avoidable = Boolean.TRUE.equals(avoidable);
-            outOfReach = outOfReach == null ? List.of() : List.copyOf(outOfReach);
+            outOfReach = List.copyOf(outOfReach);
         }
 
         public FloorComputed(long at, Floor floor) {
@@ -154,13 +151,12 @@ public sealed interface Entry
      * @param ready the names of the pods that receive traffic
      * @param ofClient whether a client of a stack file names the Service
      */
-    record RouteSeen(long at, String service, List<String> ready, Boolean ofClient) implements Timed {
+    record RouteSeen(long at, String service, List<String> ready, boolean ofClient) implements Timed {
         /** Starts the name of the Service through which a client enters the cluster. */
         public static final String CLIENT_SERVICE = "chaos-way-in-";
 
         public RouteSeen {
             ready = List.copyOf(ready);
-            ofClient = Boolean.TRUE.equals(ofClient);
         }
 
         public RouteSeen(long at, String service, List<String> ready) {
@@ -336,9 +332,6 @@ public sealed interface Entry
 
     /** A component's own report of what blocks it during an outage. See {@link Wait}. */
     record Waiting(long at, String component, Wait.Relevance telling, String what, String confirms) implements Fact {
-        public Waiting {
-            confirms = confirms == null ? "" : confirms;
-        }
 
         @Override
         public String source() {
@@ -387,9 +380,6 @@ public sealed interface Entry
 
     /** The experiment is VOID from here on. The first such entry gives the cause. */
     record Voided(long at, String because, Reason reason) implements Timed {
-        public Voided {
-            reason = reason == null ? Reason.NONE : reason;
-        }
 
         public Voided(long at, String because) {
             this(at, because, Reason.NONE);
@@ -398,9 +388,6 @@ public sealed interface Entry
 
     /** The whole run's verdict; the last entry of a complete history. */
     record Judged(long at, Verdict verdict, String because, Reason reason) implements Timed {
-        public Judged {
-            reason = reason == null ? Reason.NONE : reason;
-        }
 
         public Judged(long at, Verdict verdict, String because) {
             this(at, verdict, because, Reason.NONE);

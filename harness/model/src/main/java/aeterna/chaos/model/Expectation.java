@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param word the expected outcome
  * @param reason why it is not HELD; empty for HELD
- * @param mayBreak the ids of the promises that may be BROKEN, or in format 2 words from their texts; every other promise must be HELD
+ * @param mayBreak the ids of the promises that may be BROKEN, or words from their texts; every other promise must be HELD
  * @param ceilings for some of those, the measured time that they must stay under
  * @param voidReasons the reasons that NOT APPLICABLE accepts
  * @param endings for some of the promises that may break, the worst ending that is accepted; the others must recover by themselves
@@ -28,19 +28,17 @@ public record Expectation(
         Map<String, Duration> ceilings,
         List<Reason> voidReasons,
         Map<String, WorstEnding> endings) {
-    /** Histories of earlier formats could not name an ending, and keep the result that they had. */
-    private static final int FIRST_FORMAT_WITH_ENDINGS = 5;
 
-    /** What NOT APPLICABLE accepts if it names no reason, as in formats 1 and 2: these end an experiment before its fault. */
+    /** What NOT APPLICABLE accepts if it names no reason: these end an experiment before its fault. */
     private static final List<Reason> NEVER_INJECTED =
             List.of(Reason.NOT_APPLICABLE, Reason.UNSTEADY, Reason.OVERLOADED, Reason.REFUSED);
 
     public Expectation {
-        // Stored histories may lack them.
-        mayBreak = mayBreak == null ? List.of() : List.copyOf(mayBreak);
-        ceilings = ceilings == null ? Map.of() : Map.copyOf(ceilings);
-        voidReasons = voidReasons == null ? List.of() : List.copyOf(voidReasons);
-        endings = endings == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(endings));
+
+        mayBreak = List.copyOf(mayBreak);
+        ceilings = Map.copyOf(ceilings);
+        voidReasons = List.copyOf(voidReasons);
+        endings = Collections.unmodifiableMap(new TreeMap<>(endings));
     }
 
     public Expectation(Word word, String reason) {
@@ -105,10 +103,10 @@ public record Expectation(
         return match(history) == Match.MET;
     }
 
-    /** Compares an experiment with this. Histories of formats 1 and 2 keep the result that they had: they have no reason codes. */
+    /** Compares an experiment with this. */
     public Match match(History history) {
         var judged = history.judged();
-        var coded = history.began().format() >= 3;
+        var coded = FormatRule.REASON_CODES.appliesTo(history);
         if (judged.verdict() == Verdict.VOID) {
             var accepted = voidReasons.isEmpty() ? NEVER_INJECTED : voidReasons;
             return word == Word.NOT_APPLICABLE && (!coded || accepted.contains(judged.reason()))
@@ -128,7 +126,7 @@ public record Expectation(
 
     /** Whether a timed promise ended worse than accepted. A promise without a measurement is assumed to have. */
     private boolean mayEndWorse(History history, Finding finding) {
-        return history.began().format() >= FIRST_FORMAT_WITH_ENDINGS
+        return FormatRule.ENDINGS.appliesTo(history)
                 && finding.limit().isPresent()
                 && WorstEnding.of(finding, history).compareTo(accepted(finding)) > 0;
     }
@@ -164,10 +162,11 @@ public record Expectation(
                 .toList();
     }
 
-    /** An expectation without promise names, as in format 1, lets declared promises break, but not implicit checks. */
+    /** An expectation without promise names lets declared promises break, but not implicit checks. */
     private boolean allows(History history, Finding finding) {
         return mayBreak.isEmpty()
-                ? history.began().format() < 3 || history.began().promises().contains(finding.promise())
+                ? !FormatRule.REASON_CODES.appliesTo(history)
+                        || history.began().promises().contains(finding.promise())
                 : mayBreak.stream().anyMatch(name -> names(name, finding.id(), finding.promise()));
     }
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,7 +39,7 @@ public record ExperimentConditions(
         String stackFile,
         String context,
         String probeImage,
-        Boolean stopConditions,
+        boolean stopConditions,
         List<String> deployed,
         List<String> leftOut,
         String experimentsFile,
@@ -48,10 +47,10 @@ public record ExperimentConditions(
         Optional<HostSpeed> host,
         List<String> adaptations,
         List<String> assumed,
-        Integer faultRevision,
+        int faultRevision,
         TestedRelease release,
-        Integer ratePercent,
-        Integer fittedPercent) {
+        int ratePercent,
+        int fittedPercent) {
     /** The {@link #ratePercent} of a run that does not scale its request rates. */
     public static final int FULL_RATE = 100;
 
@@ -71,18 +70,11 @@ public record ExperimentConditions(
 
     public ExperimentConditions {
         substitutes = List.copyOf(substitutes);
-        probeImage = probeImage == null ? "" : probeImage;
-        stopConditions = Boolean.TRUE.equals(stopConditions);
-        deployed = deployed == null ? List.of() : List.copyOf(deployed);
-        leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
-        experimentsFile = experimentsFile == null ? "" : experimentsFile;
-        images = images == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(images));
-        adaptations = adaptations == null ? List.of() : List.copyOf(adaptations);
-        assumed = assumed == null ? List.of() : List.copyOf(assumed);
-        faultRevision = faultRevision == null ? 1 : faultRevision;
-        release = release == null ? TestedRelease.UNKNOWN : release;
-        ratePercent = Objects.requireNonNullElse(ratePercent, FULL_RATE);
-        fittedPercent = Objects.requireNonNullElse(fittedPercent, FULL_RATE);
+        deployed = List.copyOf(deployed);
+        leftOut = List.copyOf(leftOut);
+        images = Collections.unmodifiableMap(new TreeMap<>(images));
+        adaptations = List.copyOf(adaptations);
+        assumed = List.copyOf(assumed);
     }
 
     /** The conditions of a run whose other conditions are unknown so far. */

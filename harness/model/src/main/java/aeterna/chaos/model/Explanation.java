@@ -2,7 +2,6 @@ package aeterna.chaos.model;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -30,9 +29,8 @@ public record Explanation(
     public Explanation {
         events = List.copyOf(events);
         logLines = List.copyOf(logLines);
-        limits = limits == null ? List.of() : List.copyOf(limits);
-        versions = Objects.requireNonNullElse(versions, Optional.empty());
-        observations = observations == null ? List.of() : List.copyOf(observations);
+        limits = List.copyOf(limits);
+        observations = List.copyOf(observations);
     }
 
     public Explanation(
@@ -108,7 +106,7 @@ public record Explanation(
     public record Fix(String text, List<ObjectPatch> patches, List<SourceEdit> edits) {
         public Fix {
             patches = List.copyOf(patches);
-            edits = edits == null ? List.of() : List.copyOf(edits);
+            edits = List.copyOf(edits);
         }
 
         public Fix(String text, List<ObjectPatch> patches) {

@@ -42,61 +42,20 @@ public record Finding(
         String id,
         @API(status = INTERNAL) Reason reason,
         @API(status = INTERNAL) List<KeyOp> proof,
-        @API(status = INTERNAL) Boolean excused,
+        @API(status = INTERNAL) boolean excused,
         @API(status = INTERNAL) Optional<TransactionProof> transactionProof,
         @API(status = INTERNAL) List<Remark> remarks,
-        @API(status = INTERNAL) Boolean standalone,
+        @API(status = INTERNAL) boolean standalone,
         String label,
-        @API(status = INTERNAL) Boolean safety)
+        @API(status = INTERNAL) boolean safety)
         implements Entry {
     public Finding {
         outages = List.copyOf(outages);
-        // Formats 1 and 2 have neither.
-        id = id == null ? PromiseIds.ofText(promise) : id;
-        reason = reason == null ? Reason.NONE : reason;
-        proof = proof == null ? List.of() : List.copyOf(proof);
-        excused = excused != null && excused;
-        remarks = remarks == null ? List.of() : List.copyOf(remarks);
-        // Earlier releases stated the limit in the reason of every outage.
-        standalone = standalone == null ? !outages.isEmpty() : standalone;
-        label = label == null ? PromiseLabels.of(promise) : label;
-        safety = safety == null ? OlderHistories.safety(id, reason) : safety;
+        proof = List.copyOf(proof);
+        remarks = List.copyOf(remarks);
     }
 
-    /** A finding without remarks. Release 7d043323 offered this constructor. */
-    @API(status = INTERNAL)
-    public Finding(
-            String promise,
-            Verdict verdict,
-            Optional<Duration> limit,
-            Optional<Duration> measured,
-            Duration error,
-            String because,
-            List<Outage> outages,
-            String id,
-            Reason reason,
-            List<KeyOp> proof,
-            Boolean excused,
-            Optional<TransactionProof> transactionProof) {
-        this(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                reason,
-                proof,
-                excused,
-                transactionProof,
-                List.of(),
-                false,
-                null,
-                null);
-    }
-
+    /** A finding of a promise that is known only by its text and id. */
     @API(status = INTERNAL)
     public Finding(
             String promise,
@@ -120,20 +79,11 @@ public record Finding(
                 reason,
                 List.of(),
                 false,
-                Optional.empty());
-    }
-
-    /** A finding whose id follows from the promise's text. */
-    @API(status = INTERNAL)
-    public Finding(
-            String promise,
-            Verdict verdict,
-            Optional<Duration> limit,
-            Optional<Duration> measured,
-            Duration error,
-            String because,
-            List<Outage> outages) {
-        this(promise, verdict, limit, measured, error, because, outages, null, Reason.defaultFor(verdict));
+                Optional.empty(),
+                List.of(),
+                false,
+                PromiseLabels.of(promise),
+                PromiseIds.isAboutSafety(id));
     }
 
     /** The reason as a sentence that is clear by itself. */

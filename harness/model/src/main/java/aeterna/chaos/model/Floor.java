@@ -31,10 +31,6 @@ public record Floor(List<Part> parts) {
      * @param setting the setting that determines it, such as {@code leaseDurationSeconds: 15}; empty if there is none
      */
     public record Part(String name, Duration duration, Stage stage, String setting) {
-        public Part {
-            stage = stage == null ? Stage.DETECT : stage;
-            setting = setting == null ? "" : setting;
-        }
 
         public Part(String name, Duration duration) {
             this(name, duration, Stage.DETECT, "");

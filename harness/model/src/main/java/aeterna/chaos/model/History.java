@@ -70,7 +70,7 @@ public record History(List<Entry> entries) {
             origins.put(client.name(), client.origin());
             origins.putIfAbsent(client.origin().toString(), client.origin());
         }
-        return name -> origins.computeIfAbsent(name, OlderHistories::origin);
+        return name -> origins.computeIfAbsent(name, ClientOrigin::ofClient);
     }
 
     /** The endpoint of the client that an entry names. */
@@ -84,7 +84,7 @@ public record History(List<Entry> entries) {
                 .filter(client -> client.name().equals(name))
                 .map(Client::label)
                 .findFirst()
-                .orElseGet(() -> OlderHistories.label(name));
+                .orElseGet(() -> ClientOrigin.labelOfClient(name));
     }
 
     /** The label of the promise with that stored text. */

@@ -30,8 +30,8 @@ public record Injected(
 
     public Injected {
         undo = List.copyOf(undo);
-        sparedMounts = sparedMounts == null ? List.of() : List.copyOf(sparedMounts);
-        sparedData = sparedData == null ? List.of() : List.copyOf(sparedData);
+        sparedMounts = List.copyOf(sparedMounts);
+        sparedData = List.copyOf(sparedData);
     }
 
     public Injected(BlastRadius hit, List<Undo> undo, List<String> sparedMounts) {

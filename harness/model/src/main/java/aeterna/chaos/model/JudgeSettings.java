@@ -50,8 +50,6 @@ public record JudgeSettings(
         require(slowFactor >= 1, "slowFactor must be 1 or more");
         require(!slowMargin.isNegative(), "slowMargin must not be negative");
         require(cpuExcuse >= 0 && cpuExcuse <= 1, "cpuExcuse must be from 0% to 100%");
-        // Older histories lack it.
-        lag = lag == null ? DEFAULT_LAG : lag;
         require(!lag.isNegative(), "lag must not be negative");
     }
 

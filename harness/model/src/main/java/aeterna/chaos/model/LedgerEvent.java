@@ -71,15 +71,12 @@ public sealed interface LedgerEvent extends Entry {
             int sampled,
             int unread,
             List<String> wrong,
-            Integer total,
-            Integer rollback,
+            int total,
+            int rollback,
             Optional<OldLoss> loss)
             implements LedgerEvent {
         public OldKeysRead {
             wrong = List.copyOf(wrong);
-            // Format 5 lacks these fields.
-            total = total == null ? sampled : total;
-            rollback = rollback == null ? 0 : rollback;
         }
     }
 

@@ -8,9 +8,6 @@ package aeterna.chaos.model;
  * @param ofTargets how much of it is in effect on its targets, whatever else is affected
  */
 public record Observation(Extent seen, String what, Extent ofTargets) {
-    public Observation {
-        ofTargets = ofTargets == null ? seen : ofTargets;
-    }
 
     /** For a witness that saw only targets affected, or that cannot distinguish them from other objects. */
     public Observation(Extent seen, String what) {

@@ -46,7 +46,6 @@ public record Op(
     public Op {
         // A history that is read from a file would otherwise hold one copy of the name for each request.
         client = client == null ? null : client.intern();
-        readResult = readResult == null ? ReadResult.UNCHECKED : readResult;
     }
 
     /** A request that reports no disconnect. */

@@ -12,9 +12,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public interface Promise {
     /** Its name in expectations, baselines and {@code summary.json}. It does not change with the wording or the limit. */
-    default String id() {
-        return PromiseIds.ofText(toString());
-    }
+    String id();
 
     /** Its name in progress lines and reports, such as {@code recovery time at most 30 s}. It may change between releases. */
     default String label() {

@@ -1,13 +1,14 @@
 package aeterna.chaos.model;
 
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Finds the id of a promise that is known only by its text: formats 1 and 2 stored no ids. */
+/** Finds the id of a promise that is known only by its text: one that has no finding, or a finding of format 1 or 2. */
 public final class PromiseIds {
     private static final String TIME = "[\\d.]+ (?:s|min)";
 
-    /** The texts of formats 1 and 2, as regular expressions, and their ids. */
-    private static final Map<String, String> RELEASED = Map.ofEntries(
+    /** The texts of built-in promises, as regular expressions, and their ids. */
+    private static final Map<String, String> BUILT_IN = Map.ofEntries(
             Map.entry("served again within " + TIME, "recoveryTime"),
             Map.entry("(reads|writes) served again within " + TIME, "recoveryTime.$1"),
             Map.entry("served again within " + TIME + " of healing", "recoveryAfterHealing"),
@@ -33,11 +34,11 @@ public final class PromiseIds {
 
     private PromiseIds() {}
 
-    /** The id of a released promise. Any other text becomes its words without the times, joined by dashes. */
+    /** The id of a built-in promise. Any other text becomes its words without the times, joined by dashes. */
     public static String ofText(String text) {
-        for (var released : RELEASED.entrySet()) {
-            if (text.matches(released.getKey())) {
-                return text.replaceFirst("^(?:" + released.getKey() + ")$", released.getValue())
+        for (var builtIn : BUILT_IN.entrySet()) {
+            if (text.matches(builtIn.getKey())) {
+                return text.replaceFirst("^(?:" + builtIn.getKey() + ")$", builtIn.getValue())
                         .replace(", ", "+");
             }
         }
@@ -45,6 +46,12 @@ public final class PromiseIds {
                 .replaceAll("[^\\p{L}\\p{N}]+", " ")
                 .strip()
                 .replace(' ', '-');
+    }
+
+    /** Whether every promise with that id is about {@linkplain Promise#safety() safety}. */
+    public static boolean isAboutSafety(String id) {
+        return Stream.of("check", "noDataLoss", "lossWindow", "singlePrimary", "exactRestore")
+                .anyMatch(name -> covers(name, id));
     }
 
     /** Whether a name means that id: {@code recoveryTime} also means {@code recoveryTime.writes}. */

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The labels of stored texts, for older histories and for promises without a finding. A released promise keeps its text, because
+ * The labels of stored texts, for older histories and for promises without a finding. A built-in promise keeps its text, because
  * that is a key in {@code summary.json}, a label of metrics, and what expectations of format 2 match.
  */
 public final class PromiseLabels {

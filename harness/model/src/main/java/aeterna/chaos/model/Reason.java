@@ -105,7 +105,7 @@ public enum Reason {
     DRY_RUN;
 
     /** The reason of a finding whose checker names none. */
-    static Reason defaultFor(Verdict verdict) {
+    public static Reason defaultFor(Verdict verdict) {
         return switch (verdict) {
             case HELD -> NONE;
             case BROKEN -> VIOLATED;

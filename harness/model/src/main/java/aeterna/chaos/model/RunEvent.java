@@ -164,11 +164,7 @@ public sealed interface RunEvent extends Entry {
      * @param age how old the data was when the evaluation began; zero before format 5
      */
     record CheckEvaluated(long began, long at, String check, Verdict verdict, String seen, Duration age)
-            implements RunEvent {
-        public CheckEvaluated {
-            age = age == null ? Duration.ZERO : age;
-        }
-    }
+            implements RunEvent {}
 
     /** The run spent that time on an activity before this experiment began, and after the one before it ended. */
     record Prepared(long at, Activity activity, Duration took) implements RunEvent {}

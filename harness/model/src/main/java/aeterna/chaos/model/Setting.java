@@ -36,13 +36,8 @@ public record Setting(
         List<String> options,
         String buildCommand) {
     public Setting {
-        buildCommand = buildCommand == null ? "" : buildCommand;
-        options = options == null ? List.of() : List.copyOf(options);
-        conditions = conditions == null ? ExperimentConditions.UNKNOWN : conditions;
-        ownersEnd = ownersEnd == null ? "" : ownersEnd;
-        trial = trial == null ? Trial.ONLY : trial;
-        topology = topology == null ? "" : topology;
-        sources = sources == null ? List.of() : List.copyOf(sources);
+        options = List.copyOf(options);
+        sources = List.copyOf(sources);
         flavours = Collections.unmodifiableSortedMap(new TreeMap<>(flavours));
     }
 

@@ -91,7 +91,7 @@ public sealed interface Undo {
 
     /** Return a Helm release to that revision, if the cluster still has that UID. */
     record RollBackRelease(
-            String cluster, String release, String namespace, int revision, Duration timeout, Boolean waits)
+            String cluster, String release, String namespace, int revision, Duration timeout, boolean waits)
             implements Undo {}
 
     /** Remove the stack in that namespace with its data, if it still has the patches of {@code --try-fix}. */

@@ -6,6 +6,8 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
@@ -141,7 +143,9 @@ public record ExperimentResult(
                         Optional.empty(),
                         Duration.ZERO,
                         "not evaluated",
-                        List.of()));
+                        List.of(),
+                        PromiseIds.ofText(promise),
+                        Reason.NO_EVIDENCE));
         return Stream.concat(findings.stream(), unjudged).toList();
     }
 

@@ -54,12 +54,7 @@ public record FixTrial(
             FixStage stage,
             String because,
             List<Explanation> further,
-            List<String> refusals) {
-        FixFile {
-            further = further == null ? List.of() : further;
-            refusals = refusals == null ? List.of() : refusals;
-        }
-    }
+            List<String> refusals) {}
 
     /** A trial that has not begun; empty if no attempt of that series of the report was BROKEN. */
     public static Optional<FixTrial> planned(Report report, Series series) {

@@ -32,7 +32,8 @@ public final class RecordFile {
             return Optional.empty();
         }
         try {
-            return Optional.of(Optional.ofNullable(JsonText.read(Files.readString(file), type))
+            return Optional.of(Optional.ofNullable(
+                            JsonText.read(Files.readString(file), type, tree -> RunFileMigrations.apply(file, tree)))
                     .orElseThrow(() -> new IOException("the file contains only null")));
         } catch (IOException | Problem unreadable) {
             throw new Problem(

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,7 +19,7 @@ import java.util.TreeSet;
  * @param upgrade empty if the run has no reference, another shard has the upgrade, or the file has format 1
  */
 public record RoundsFile(
-        Integer format,
+        int format,
         Optional<MeasuredReference> reference,
         Map<String, PendingTrials> pending,
         Optional<UpgradeState> upgrade) {
@@ -28,9 +27,7 @@ public record RoundsFile(
     private static final int FORMAT = 3;
 
     public RoundsFile {
-        format = format == null ? 1 : format;
         pending = Collections.unmodifiableMap(new TreeMap<>(pending));
-        upgrade = Objects.requireNonNullElse(upgrade, Optional.empty());
     }
 
     public RoundsFile(Optional<MeasuredReference> reference, Map<String, PendingTrials> pending) {
@@ -51,12 +48,10 @@ public record RoundsFile(
             List<String> notTested,
             List<String> unproven,
             boolean othersPending,
-            Boolean withoutTestbed) {
+            boolean withoutTestbed) {
         public UpgradeState {
             notTested = List.copyOf(notTested);
-            // Format 2 lacks these.
-            unproven = unproven == null ? List.of() : List.copyOf(unproven);
-            withoutTestbed = Boolean.TRUE.equals(withoutTestbed);
+            unproven = List.copyOf(unproven);
         }
     }
 
@@ -77,7 +72,7 @@ public record RoundsFile(
      */
     public record MeasuredReference(String name, String id, Set<String> unpaired) {
         public MeasuredReference {
-            unpaired = unpaired == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(unpaired));
+            unpaired = Collections.unmodifiableSet(new TreeSet<>(unpaired));
         }
 
         public MeasuredReference(String name, String id) {

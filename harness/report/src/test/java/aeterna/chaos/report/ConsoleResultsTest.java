@@ -54,7 +54,9 @@ class ConsoleResultsTest {
                         Optional.of(Duration.ofMillis(millis)),
                         Duration.ZERO,
                         "GET / timed out",
-                        List.of())
+                        List.of(),
+                        "recoveryTime",
+                        Reason.defaultFor(verdict))
                 .asStandalone();
     }
 

@@ -37,7 +37,9 @@ class SummaryTest {
                         Optional.of(Duration.ofMillis(47_300)),
                         Duration.ofNanos(20_400_000),
                         "w was served again after 47.3 s",
-                        List.of()))
+                        List.of(),
+                        "recoveryTime",
+                        Reason.VIOLATED))
                 .add(new Finding(
                         "never two primaries",
                         Verdict.HELD,
@@ -45,7 +47,9 @@ class SummaryTest {
                         Optional.empty(),
                         Duration.ZERO,
                         "one",
-                        List.of()))
+                        List.of(),
+                        "singlePrimary",
+                        Reason.NONE))
                 .add(new Entry.Judged(9, Verdict.BROKEN, "too late", Reason.LATE))
                 .history();
         var died = new History(List.of(Histories.began("Other.died", Expectation.held())));

@@ -84,7 +84,7 @@ class EarlierProfilesTest {
         Files.copy(STACK.resolve("profiles/recommended.yaml"), profiles.resolve("recommended.yaml"));
         Files.writeString(
                 profiles.resolve("stored.yaml"),
-                Files.readString(Path.of("src/test/released/stack/profiles/as-documented.yaml"))
+                Files.readString(Path.of("src/test/stored/stack/profiles/as-documented.yaml"))
                         .replace("\nexpected:\n", """
 
                           - patch: Cluster/aeterna-postgres

@@ -6,6 +6,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.VersionPair;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -313,12 +314,12 @@ final class Scene {
                         25,
                         "",
                         "",
-                        null,
+                        Duration.ofSeconds(2),
                         "",
                         "GET /",
                         Optional.empty(),
-                        null,
-                        null,
+                        ClientOrigin.ofClient(CLIENT),
+                        ClientOrigin.labelOfClient(CLIENT),
                         false,
                         unchecked)));
         all.add(new Entry.Injecting(

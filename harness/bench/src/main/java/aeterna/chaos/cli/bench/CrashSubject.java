@@ -183,6 +183,11 @@ public record CrashSubject(
     private static Promise emptyPromise() {
         return new Promise() {
             @Override
+            public String id() {
+                return "nothing";
+            }
+
+            @Override
             public Optional<Duration> limit() {
                 return Optional.empty();
             }

@@ -81,8 +81,8 @@ class AuditManifestsCommandTest {
     void profilesAndTopologiesOfTheFirstReleaseMeanTheSame(@TempDir Path home) throws IOException {
         Files.createSymbolicLink(home.resolve("images"), Path.of("images").toAbsolutePath());
         copy(Path.of("stack"), home.resolve("stack"));
-        copy(Path.of("src/test/released/stack"), home.resolve("stack"));
-        copy(Path.of("src/test/released/kind-config"), home.resolve("kind-config"));
+        copy(Path.of("src/test/stored/stack"), home.resolve("stack"));
+        copy(Path.of("src/test/stored/kind-config"), home.resolve("kind-config"));
 
         assertThat(audit(home, "--profile as-documented")).isZero();
 

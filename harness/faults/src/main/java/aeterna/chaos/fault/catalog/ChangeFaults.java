@@ -117,13 +117,7 @@ public final class ChangeFaults {
         if (step.cluster().equals(testbed.cluster().uid())) {
             var programs = new SystemPrograms(System.getenv().getOrDefault("PATH", ""));
             HelmUpgrade.rollBack(
-                    new HelmRelease(
-                            programs,
-                            testbed,
-                            step.release(),
-                            step.namespace(),
-                            step.timeout(),
-                            Boolean.TRUE.equals(step.waits())),
+                    new HelmRelease(programs, testbed, step.release(), step.namespace(), step.timeout(), step.waits()),
                     step.revision());
         }
     }

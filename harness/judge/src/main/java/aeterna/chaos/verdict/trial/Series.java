@@ -2,6 +2,7 @@ package aeterna.chaos.verdict.trial;
 
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.FormatRule;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
@@ -23,9 +24,6 @@ import java.util.Map;
 public record Series(List<History> histories) {
     /** That many trials without a failure bound the failure rate at 10 %, with 95 % confidence. */
     private static final int CONVINCING_TRIALS = 29;
-
-    /** Releases that wrote an earlier format repeated any VOID. Their runs keep the verdicts that they were given. */
-    private static final int FIRST_FORMAT_KEEPING_MISSES = 3;
 
     public Series {
         histories = List.copyOf(histories);
@@ -104,7 +102,7 @@ public record Series(List<History> histories) {
         return histories.stream()
                 .filter(later -> trial(later).number() == trial(history).number()
                         && trial(later).attempt() > trial(history).attempt())
-                .anyMatch(later -> later.began().format() < FIRST_FORMAT_KEEPING_MISSES
+                .anyMatch(later -> !FormatRule.LASTING_MISSES.appliesTo(later)
                         ? history.judged().verdict() == Verdict.VOID
                         : history.repeatable());
     }

@@ -2,6 +2,7 @@ package aeterna.chaos.verdict.trial;
 
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.FormatRule;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
@@ -24,9 +25,6 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
     /** A failover that takes less than this part of a limit hardly contributes to missing it. */
     private static final int MINOR_FAILOVER = 5;
 
-    /** Earlier formats do not record the leaders that a fault hit. */
-    private static final int FIRST_FORMAT = 8;
-
     public TrialAttempts {
         attempts = attempts.stream().filter(attempt -> !attempt.repeatable()).toList();
     }
@@ -38,7 +36,7 @@ public record TrialAttempts(List<History> attempts, Expectation expected) {
 
     /** No later attempt can show that this one's unread data was safe, or excuse a miss that has another cause. */
     private boolean isExcused(History attempt) {
-        return attempt.began().format() >= FIRST_FORMAT
+        return FormatRule.EXCUSED_ATTEMPTS.appliesTo(attempt)
                 && expected.match(attempt) == Expectation.Match.UNPROVEN
                 && starved(attempt).findAny().isPresent()
                 && attempt.all(Finding.class)

@@ -3,7 +3,6 @@ package aeterna.chaos.model.results;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,10 +33,8 @@ public record GateResult(
         unproven = List.copyOf(unproven);
         notCompared = List.copyOf(notCompared);
         times = List.copyOf(times);
-        // Earlier releases did not store these.
-        reference = Objects.requireNonNullElse(reference, Optional.empty());
-        notTested = notTested == null ? List.of() : List.copyOf(notTested);
-        figures = figures == null ? List.of() : List.copyOf(figures);
+        notTested = List.copyOf(notTested);
+        figures = List.copyOf(figures);
     }
 
     /**

@@ -26,7 +26,7 @@ record ShardConditions(Map<String, String> values, Substitutes substitutes, Imag
         values.put("topology", setting.topology());
         values.put("profile", setting.profile());
         values.put("node timers", setting.conditions().nodeTimers());
-        values.put("fault revision", setting.conditions().faultRevision().toString());
+        values.put("fault revision", String.valueOf(setting.conditions().faultRevision()));
         values.put("rate", setting.conditions().ratePercent() + "%");
         values.put("chart and values", setting.conditions().release().checksum());
         setting.flavours().forEach((component, flavour) -> values.put("flavour of " + component, flavour));

@@ -6,6 +6,7 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Printed;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
@@ -92,8 +93,8 @@ class ServiceReportTest {
                 "proves <connections> only",
                 "",
                 Optional.empty(),
-                null,
-                null,
+                ClientOrigin.of("db"),
+                "client db",
                 false);
         var levels = new ServiceLevels(
                 2 * SECOND,

@@ -1,4 +1,4 @@
-package aeterna.chaos.history;
+package aeterna.chaos.format.migration;
 
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Migrates histories of format 1, which stored facts as sentences. Only this class parses them. Unrecognized sentences are unchanged. */
-final class FirstFormat {
+public final class FirstFormat {
     private static final Pattern ALERT = Pattern.compile("(fires|over) (.*)", Pattern.DOTALL);
     private static final Pattern ROLE = Pattern.compile("([^:]+): (.*?)(?:, was (.*))?");
     private static final Pattern REFUSED = Pattern.compile("refused by (\\d{1,9}) replicas");
@@ -26,8 +26,8 @@ final class FirstFormat {
 
     private FirstFormat() {}
 
-    /** Converts to format 2, which needs no further migration. */
-    static List<Entry> translated(List<Entry> entries) {
+    /** Converts to format 2. */
+    public static List<Entry> translated(List<Entry> entries) {
         return entries.stream().flatMap(FirstFormat::translated).toList();
     }
 
