@@ -14,17 +14,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.discovery.ClassNameFilter;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** The extensions of the example project, loaded as a user's are. */
 class ExampleExtensionsTest {
@@ -41,21 +34,7 @@ class ExampleExtensionsTest {
 
     @Test
     void theyPassTheirContracts() throws IOException {
-        var results = new SummaryGeneratingListener();
-        try (var ignored = new ExtensionPath(classes)) {
-            var tests = LauncherDiscoveryRequestBuilder.request()
-                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
-                    .filters(ClassNameFilter.includeClassNamePatterns(".*Test"));
-            var isolated = LauncherConfig.builder()
-                    .enableLauncherSessionListenerAutoRegistration(false)
-                    .enableTestExecutionListenerAutoRegistration(false);
-            LauncherFactory.create(isolated.build()).execute(tests.build(), results);
-        }
-
-        assertThat(results.getSummary().getFailures())
-                .map(failure -> failure.getException().toString())
-                .isEmpty();
-        assertThat(results.getSummary().getTestsSucceededCount()).isPositive();
+        ExampleProject.assertTestsPass(classes);
     }
 
     @Test

@@ -3,6 +3,7 @@ package aeterna.chaos.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.compatibility.ApiTypes;
+import aeterna.chaos.fakes.Approved;
 import aeterna.chaos.stackfile.StackSchema;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class GeneratedDocsTest {
 
     @Test
     void theSchemaIsCurrent() throws IOException {
-        requireContent(Path.of("docs/stack.schema.json"), StackSchema.text());
+        new Approved(Path.of("docs/stack.schema.json")).assertContent(StackSchema.text());
     }
 
     @Test
@@ -64,23 +65,14 @@ class GeneratedDocsTest {
         try (var files = Files.walk(Path.of("docs"))) {
             for (var page :
                     files.filter(file -> file.toString().endsWith(".md")).toList()) {
-                requireContent(page, BLOCK.matcher(Files.readString(page)).replaceAll(block -> {
-                    assertThat(tables.keySet()).as(page.toString()).contains(block.group(2));
-                    return "$1" + Matcher.quoteReplacement(tables.remove(block.group(2))) + "$3";
-                }));
+                new Approved(page)
+                        .assertContent(BLOCK.matcher(Files.readString(page)).replaceAll(block -> {
+                            assertThat(tables.keySet()).as(page.toString()).contains(block.group(2));
+                            return "$1" + Matcher.quoteReplacement(tables.remove(block.group(2))) + "$3";
+                        }));
             }
         }
         assertThat(tables.keySet()).as("tables on no page").isEmpty();
-    }
-
-    private static void requireContent(Path file, String content) throws IOException {
-        if (Boolean.getBoolean("chaos.updateDocs") && !Files.readString(file).equals(content)) {
-            Files.writeString(file, content);
-        }
-        assertThat(file)
-                .as("stale: run this test with -Dchaos.updateDocs=true")
-                .usingCharset("UTF-8")
-                .hasContent(content);
     }
 
     private static String apiTypes() throws Exception {

@@ -33,7 +33,7 @@ import org.apiguardian.api.API;
 
 /** Aeterna's HA stack on a testbed. */
 @API(status = STABLE)
-public class AeternaStack extends ComponentStack {
+public final class AeternaStack extends ComponentStack {
     /** The stack's namespace. */
     public static final String NAMESPACE = "aeterna";
 
@@ -58,25 +58,19 @@ public class AeternaStack extends ComponentStack {
     /** Creates the stack without deploying it. */
     @API(status = INTERNAL)
     public AeternaStack(StackSettings settings) {
-        this(DEFINITION, settings);
+        this(settings, ComponentAccess.ALL);
     }
 
-    /** Creates the stack from a definition that replaces some components. */
-    protected AeternaStack(StackDefinition definition, StackSettings settings) {
-        this(definition, settings, ComponentAccess.ALL);
-    }
-
-    private AeternaStack(StackDefinition definition, StackSettings settings, ComponentAccess access) {
-        super(definition, settings, access);
+    private AeternaStack(StackSettings settings, ComponentAccess access) {
+        super(DEFINITION, settings, access);
         this.access = access;
         upstream = RealFlavours.read(StackSources.of(settings).folder());
     }
 
     /** The stack for a scenario that uses those components and their dependencies. Its checks still cover all that is deployed. */
     @Override
-    public final AeternaStack limitedTo(Collection<String> used) {
-        return new AeternaStack(
-                DEFINITION, settings(), new ComponentAccess(PartialStack.leftOut(used, profile(), false)));
+    public AeternaStack limitedTo(Collection<String> used) {
+        return new AeternaStack(settings(), new ComponentAccess(PartialStack.leftOut(used, profile(), false)));
     }
 
     /** Upstream's API needs a database that was prepared for its migrations at its creation (stack/flavours/real/api.yaml). */

@@ -43,7 +43,7 @@ import org.apiguardian.api.API;
 
 /** The Aeterna API. As an endpoint, it sends tenant requests through the gateway. */
 @API(status = STABLE)
-public class Api extends ReplicatedComponent
+public final class Api extends ReplicatedComponent
         implements HasSteadyChecks, KeepsWrites, HasMetrics, ReachedFromZones, HasInstallation, NeedsSetup {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "api";
@@ -58,7 +58,7 @@ public class Api extends ReplicatedComponent
     static final ComponentSpec SPEC = ComponentSpec.of(ID, Api::new, "api")
             .nodePorts(NODE_PORT)
             .needs(Postgres.ID, Pooler.ID, Qdrant.ID, Cache.ID)
-            .asInstrument();
+            .keepingImages();
 
     /** The components that only memories need: tenants are served without them. */
     static final List<String> MEMORY_STORES = List.of(Qdrant.ID, Cache.ID);

@@ -41,14 +41,14 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** PostgreSQL's WAL archive and base backups in an object store, for point-in-time recovery. */
 @API(status = STABLE)
-public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEvidence {
+public final class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEvidence {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "backup";
 
     static final ComponentSpec SPEC = ComponentSpec.of(ID, Backup::new, "s3")
             .nodePorts(30900)
             .needs(Postgres.ID)
-            .asInstrument();
+            .keepingImages();
 
     private static final String RESTORED = "aeterna-postgres-restored";
 

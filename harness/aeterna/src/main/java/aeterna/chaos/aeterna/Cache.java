@@ -39,7 +39,7 @@ import org.apiguardian.api.API;
 
 /** The cache: a primary with asynchronous replicas. An operator promotes a replica and sets the label that the Service selects. */
 @API(status = STABLE)
-public class Cache
+public final class Cache
         implements Component, MovesLeader, HasPlacement, HasSteadyChecks, HasWaits, KeepsWrites, HasEvidence {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "cache";

@@ -38,7 +38,7 @@ import org.apiguardian.api.API;
 
 /** Prometheus, its alerting rules and Alertmanager. They run on the control plane, so faults on zones and workers do not affect them. */
 @API(status = STABLE)
-public class Monitoring implements Component, HasSteadyChecks, HasIssues, HasEvidence {
+public final class Monitoring implements Component, HasSteadyChecks, HasIssues, HasEvidence {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "monitoring";
 
@@ -48,7 +48,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasIssues, HasEvi
     static final ComponentSpec SPEC = ComponentSpec.of(
                     ID, Monitoring::new, "prometheus", "alertmanager", "kube-state-metrics", "discovery")
             .nodePorts(PROMETHEUS, ALERTMANAGER)
-            .asInstrument();
+            .keepingImages();
 
     /** The jobs that have one static target. */
     private static final List<String> SINGLE = List.of("alertmanager", "kube-state-metrics", "prometheus");

@@ -22,7 +22,7 @@ import org.apiguardian.api.API;
 
 /** The OPAL servers. Each serves its own clients, and they broadcast updates to each other through PostgreSQL. */
 @API(status = STABLE)
-public class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites {
+public final class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "opal";
 

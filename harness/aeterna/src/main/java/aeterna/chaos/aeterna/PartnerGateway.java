@@ -30,7 +30,7 @@ public final class PartnerGateway extends ReplicatedComponent {
     static final ComponentSpec SPEC = ComponentSpec.of(ID, PartnerGateway::new, "api")
             .nodePorts(NODE_PORT)
             .needs(Api.ID)
-            .asInstrument()
+            .keepingImages()
             .deployedOnRequest();
 
     private static final String NAME = "aeterna-partner-gateway";

@@ -14,7 +14,7 @@ import org.apiguardian.api.API;
 
 /** PgBouncer in front of the PostgreSQL primary. */
 @API(status = STABLE)
-public class Pooler extends ReplicatedComponent {
+public final class Pooler extends ReplicatedComponent {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "pooler";
 

@@ -43,7 +43,7 @@ import org.apiguardian.api.API;
 
 /** PostgreSQL, managed by CloudNativePG: one primary and streaming standbys. */
 @API(status = STABLE)
-public class Postgres
+public final class Postgres
         implements Component,
                 MovesLeader,
                 HasPlacement,

@@ -46,7 +46,7 @@ import org.apiguardian.api.API;
 
 /** Qdrant, the vector store. Its peers agree on membership through Raft, and replicate shards of points. */
 @API(status = STABLE)
-public class Qdrant
+public final class Qdrant
         implements Component,
                 MovesLeader,
                 HasPlacement,

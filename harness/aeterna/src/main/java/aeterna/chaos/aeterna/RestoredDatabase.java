@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
 
 /** A database that was restored from the archive into a separate pod. Closing it deletes the pod. */
 @API(status = STABLE)
-public class RestoredDatabase implements RestoredCopy {
+public final class RestoredDatabase implements RestoredCopy {
     private final Cluster cluster;
     private final String namespace;
     private final String pod;
@@ -22,11 +22,6 @@ public class RestoredDatabase implements RestoredCopy {
         this.namespace = namespace;
         this.pod = pod;
         this.removal = removal;
-    }
-
-    /** A second handle for the same database. */
-    protected RestoredDatabase(RestoredDatabase database) {
-        this(database.cluster, database.namespace, database.pod, database.removal);
     }
 
     /**

@@ -3,7 +3,6 @@ package aeterna.chaos.probe;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Entry;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A probe pod's response.
@@ -17,8 +16,7 @@ import java.util.Objects;
 record ProbeAnswer(
         String process, long now, Reply reply, List<Entry> entries, boolean over, List<ConnectionAttempt> tries) {
     ProbeAnswer {
-        // Absent in the images of earlier releases.
-        tries = List.copyOf(Objects.requireNonNullElse(tries, List.of()));
+        tries = List.copyOf(tries);
         entries = List.copyOf(entries);
     }
 }

@@ -25,9 +25,7 @@ public final class ProbeMain {
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         var time = Timekeeper.system();
-        // Earlier releases do not pass the timeout.
-        var clientTimeout =
-                arguments.length > 2 ? Duration.ofSeconds(Long.parseLong(arguments[2])) : DEFAULT_CLIENT_TIMEOUT;
+        var clientTimeout = Duration.ofSeconds(Long.parseLong(arguments[2]));
         var plan = JsonText.read(Files.readString(Path.of(arguments[0])), ProbePlan.class);
         var address = new InetSocketAddress(Integer.parseInt(arguments[1]));
         try (var probe = new ProbeWorker(plan, time);

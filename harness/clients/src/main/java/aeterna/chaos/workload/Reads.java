@@ -3,12 +3,10 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Kind;
 import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
-import java.util.function.IntSupplier;
 import org.apiguardian.api.API;
 
 /** Clients that read data that always exists. */
@@ -57,17 +55,13 @@ public final class Reads {
      * @param spacing the request interval of each client that reuses connections
      */
     public static Workload rising(Endpoint endpoint, Duration spacing, SteadyCheck untouched) {
-        return waves(endpoint, spacing, untouched, () -> ExperimentConditions.FULL_RATE);
-    }
 
-    private static Workload waves(Endpoint endpoint, Duration spacing, SteadyCheck untouched, IntSupplier nextPercent) {
         return new Rising(
                 wave -> wave == 1
                         ? mostlyReusing(endpoint, spacing)
                         : from(endpoint).every(spacing).reusing(wave),
                 MOST_WAVES,
-                untouched,
-                nextPercent);
+                untouched);
     }
 
     /**

@@ -1,14 +1,12 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
-import java.util.function.IntSupplier;
 
 /**
  * Adds clients in waves until the load has an effect. The cost of a request depends on the host and the image, so no fixed number of
@@ -17,31 +15,24 @@ import java.util.function.IntSupplier;
  * @param waves the clients of each wave, starting at 1; their names must be unique
  * @param most the maximum number of waves, at least 1
  * @param untouched passes until the load has had its effect
- * @param nextPercent the share of its request rate that a further wave needs; 0 if the effect is about to come
  */
-public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouched, IntSupplier nextPercent)
-        implements Workload {
+public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouched) implements Workload {
     /**
      * An autoscaler's worst-case reaction time: 15 s each for its sync period, the scrape interval and the metric's window. Adding clients
      * sooner would overshoot, and could overload the host.
      */
     private static final Duration BETWEEN = Duration.ofSeconds(45);
 
-    /** Every wave has its full rate. */
-    public Rising(IntFunction<Workload> waves, int most, SteadyCheck untouched) {
-        this(waves, most, untouched, () -> ExperimentConditions.FULL_RATE);
-    }
-
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
         var load = new RisingLoad(time, recorder);
-        load.addWave(ExperimentConditions.FULL_RATE);
+        load.addWave();
         return load;
     }
 
     @Override
     public Workload atRate(int percent) {
-        return new Rising(wave -> waves.apply(wave).atRate(percent), most, untouched, nextPercent);
+        return new Rising(wave -> waves.apply(wave).atRate(percent), most, untouched);
     }
 
     @Override
@@ -60,9 +51,9 @@ public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouche
             this.recorder = recorder;
         }
 
-        private synchronized void addWave(int percent) {
+        private synchronized void addWave() {
             if (!stopped) {
-                members.add(waves.apply(members.size() + 1).atRate(percent).start(time, recorder));
+                members.add(waves.apply(members.size() + 1).start(time, recorder));
                 lookLater();
             }
         }
@@ -75,9 +66,8 @@ public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouche
 
         private void look() {
             try {
-                var percent = untouched.look().steady() ? nextPercent.getAsInt() : 0;
-                if (percent > 0) {
-                    addWave(percent);
+                if (untouched.look().steady()) {
+                    addWave();
                     return;
                 }
             } catch (RuntimeException unseen) {

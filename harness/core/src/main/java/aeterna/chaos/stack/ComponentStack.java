@@ -62,7 +62,7 @@ public class ComponentStack {
         definition
                 .deployedBy(profile)
                 .forEach(spec ->
-                        made.add(spec.making().apply(new StackContext(definition, settings, List.copyOf(made)))));
+                        made.add(spec.factory().apply(new StackContext(definition, settings, List.copyOf(made)))));
         components = List.copyOf(made);
     }
 

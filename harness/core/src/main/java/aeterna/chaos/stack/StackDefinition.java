@@ -99,7 +99,7 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
 
     /** The images that are not needed where that component is upstream's. */
     public static List<String> replacedBy(ComponentSpec component) {
-        return component.instrument() ? List.of() : component.images();
+        return component.keepsImages() ? List.of() : component.images();
     }
 
     /**

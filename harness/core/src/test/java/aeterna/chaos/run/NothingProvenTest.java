@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.cluster.RejectedConnection;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fakes.Approved;
 import aeterna.chaos.fakes.FakeFault;
 import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeTime;
@@ -18,6 +19,7 @@ import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Undo;
@@ -27,32 +29,58 @@ import aeterna.chaos.model.testbed.Machine;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** Runs that prove nothing say why, and leave nothing broken. */
 class NothingProvenTest extends RunnerRig {
+    private static final Approved MESSAGES = new Approved(Path.of("harness/core/src/test/approved/nothing-proven.txt"));
+
+    private String testName;
+
+    @BeforeEach
+    void rememberName(TestInfo test) {
+        testName = test.getTestMethod().orElseThrow().getName();
+    }
+
+    private void assertVoid(Result result, Reason reason) {
+        assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
+        assertThat(result.history().judged().reason()).as(result.because()).isEqualTo(reason);
+        // The operating system words the error that follows a file name.
+        var message = result.because().replace(folder.toString(), "FOLDER").replaceAll("(?<=\\.jsonl) \\(.*?\\)", "");
+        MESSAGES.assertLine(testName, message);
+    }
+
+    @Test
+    void everyApprovedMessageHasItsTest() {
+        assertThat(NothingProvenTest.class.getDeclaredMethods())
+                .extracting(Method::getName)
+                .containsAll(MESSAGES.lines().keySet());
+    }
+
     @Test
     void aFaultThatDoesNothing() {
         var noOp = new FakeFault()
                 .seenBy(() -> new Observation(
                         rig.machines.all().stream().allMatch(Machine::available) ? Extent.NOTHING : Extent.LANDED,
                         "node-1 runs"));
-        assertThat(runVoid(rig.experiment().inject(noOp)).because())
-                .isEqualTo("the fault did not take effect: NOTHING: node-1 runs");
+        assertVoid(runVoid(rig.experiment().inject(noOp)), Reason.FAULT_MISSED);
     }
 
     @Test
     void aFaultThatLandsOnSomeOnly() {
         rig.fault.seenBy(() -> new Observation(rig.fault.injected() ? Extent.PARTLY : Extent.NOTHING, "1 of 2 nodes"));
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the fault did not take effect: PARTLY: 1 of 2 nodes");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.FAULT_MISSED);
     }
 
     @Test
@@ -60,15 +88,13 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.freezing(rig.machines, "node-1");
         var frozen = rig.fault.seenBy(
                 () -> new Observation(rig.fault.injected() ? Extent.ELSEWHERE : Extent.NOTHING, "node-2 is frozen"));
-        assertThat(runVoid(rig.experiment().inject(frozen.untilServed())).because())
-                .isEqualTo("the fault hit the wrong target: node-2 is frozen");
+        assertVoid(runVoid(rig.experiment().inject(frozen.untilServed())), Reason.FAULT_MISSED);
     }
 
     @Test
     void damageThatWasThereBefore() {
         rig.fault.seenBy(() -> new Observation(Extent.LANDED, "frozen since yesterday"));
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the fault's effect was present before the injection: LANDED: frozen since yesterday");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.FAULT_MISSED);
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -79,8 +105,7 @@ class NothingProvenTest extends RunnerRig {
                 .doing(() -> rig.time.at(
                         rig.time.nanos() + Duration.ofSeconds(4).toNanos(),
                         () -> rig.machines.thaw(List.of("node-1"))));
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the fault did not stay in place: NOTHING: node-1");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.FAULT_MISSED);
     }
 
     @Test
@@ -88,7 +113,7 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.seenBy(() -> {
             throw FakeTime.hanging();
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because()).contains("the witness could not check");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.FAULT_MISSED);
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -101,8 +126,7 @@ class NothingProvenTest extends RunnerRig {
             }
             return new Observation(Extent.NOTHING, "");
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the fault did not take effect: NOTHING: the witness never responded");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.FAULT_MISSED);
     }
 
     @Test
@@ -117,15 +141,13 @@ class NothingProvenTest extends RunnerRig {
                 default -> throw FakeTime.hanging();
             };
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the witness could not verify that the fault stayed in place");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.FAULT_MISSED);
     }
 
     @Test
     void aStackThatIsNotSteadyBefore() {
         rig.steady = new SteadyCheck.Look(false, "2 of 3 ready");
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("not steady before the fault: everything ready: 2 of 3 ready (failing for 2 min)");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.UNSTEADY);
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -151,8 +173,7 @@ class NothingProvenTest extends RunnerRig {
     @Test
     void aStackThatIsNotAsItShallBegin() {
         var busy = SteadyCheck.named("operator at rest", () -> new SteadyCheck.Look(false, "it asked 2 s ago"));
-        assertThat(runVoid(rig.experiment().beginWhen(busy).inject(rig.fault)).because())
-                .isEqualTo("not steady before the fault: operator at rest: it asked 2 s ago (failing for 2 min)");
+        assertVoid(runVoid(rig.experiment().beginWhen(busy).inject(rig.fault)), Reason.UNSTEADY);
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -160,7 +181,7 @@ class NothingProvenTest extends RunnerRig {
     void aStackThatIsNeverReadyForTheFaultWhileClientsRun() {
         var busy = SteadyCheck.named("operator at rest", () -> new SteadyCheck.Look(false, "it asked 2 s ago"));
         var result = runVoid(rig.experiment().injectWhen(busy).inject(rig.fault));
-        assertThat(result.because()).isEqualTo("not ready for the fault: operator at rest: it asked 2 s ago");
+        assertVoid(result, Reason.UNSTEADY);
         assertThat(result.history().externalClients()).isNotEmpty();
         assertThat(rig.fault.injected()).isFalse();
     }
@@ -178,35 +199,27 @@ class NothingProvenTest extends RunnerRig {
                 return "standbys streaming";
             }
         };
-        assertThat(runVoid(rig.experiment().steadyWhen(hung).inject(rig.fault)).because())
-                .contains("standbys streaming: the check could not run: timed out");
+        assertVoid(runVoid(rig.experiment().steadyWhen(hung).inject(rig.fault)), Reason.UNSTEADY);
     }
 
     @Test
     void aTestbedThatCannotDoIt() {
         rig.fault.requires(Capability.MACHINE_POWER);
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("not applicable: this testbed (fake) lacks [MACHINE_POWER]:"
-                        + " the fault needs nodes that can be powered off");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.NOT_APPLICABLE);
     }
 
     @Test
     void leftoversThatCannotBeHealed() {
         rig.journal.announce("fake", "an earlier fault", List.of(new Undo.Thaw(new TreeSet<>(Set.of("node-2")))));
         rig.machines.failing("thaw");
-        assertThat(rig.runner().run(failover(1)).because())
-                .startsWith(
-                        "could not roll back leftover faults: the rollback is incomplete:" + " Thaw[nodes=[node-2]]");
+        assertVoid(rig.runner().run(failover(1)), Reason.HARNESS_ERROR);
         assertThat(rig.fault.injected()).isFalse();
     }
 
     @Test
     void clientsThatNeverRan() {
         rig.service.down();
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo(
-                        "the clients did not warm up: write new had 0 of 4 successful requests, last error: connection"
-                                + " refused");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.UNSTEADY);
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -215,8 +228,7 @@ class NothingProvenTest extends RunnerRig {
         var broken = rig.experiment().under((time, recorder) -> {
             throw new Problem("port 8000 is taken", "Free it.");
         });
-        assertThat(runVoid(broken.inject(rig.fault)).because())
-                .isEqualTo("could not start clients: port 8000 is taken. Free it.");
+        assertVoid(runVoid(broken.inject(rig.fault)), Reason.UNSTEADY);
     }
 
     @Test
@@ -224,8 +236,7 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.aiming(() -> {
             throw new Problem("there is no PostgreSQL primary now", "Look at the cluster's leases.");
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .contains("there is no PostgreSQL primary now. Look at the cluster's leases.");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.NOT_APPLICABLE);
     }
 
     @Test
@@ -235,9 +246,7 @@ class NothingProvenTest extends RunnerRig {
             assertThat(folder.resolve("journal.jsonl").toFile().mkdir()).isTrue();
         });
         // Healing cannot read the journal either: that is told and replaces nothing.
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .startsWith("could not inject fault: ")
-                .contains("journal.jsonl");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.NOT_APPLICABLE);
         assertThat(rig.fault.injected()).isFalse();
         assertThat(rig.machines.acts()).isEmpty();
     }
@@ -248,7 +257,7 @@ class NothingProvenTest extends RunnerRig {
             throw new IllegalStateException("node-2 is gone");
         });
         var result = runVoid(rig.experiment().inject(rig.fault.untilServed()));
-        assertThat(result.because()).isEqualTo("could not inject fault: node-2 is gone");
+        assertVoid(result, Reason.HARNESS_ERROR);
         assertThat(result.cause()).get().isInstanceOf(IllegalStateException.class);
         assertThat(rig.machines.acts()).containsExactly("freeze [node-1]", "thaw [node-1]");
         assertThat(rig.journal.open("fake")).isEmpty();
@@ -259,8 +268,7 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.freezing(rig.machines, "node-1").doing(() -> {
             throw new StackOverflowError();
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("could not inject fault: StackOverflowError");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.HARNESS_ERROR);
     }
 
     @Test
@@ -268,8 +276,7 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.freezing(rig.machines, "node-1").doing(() -> {
             throw FakeTime.hanging();
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the fault was still not injected after 2 min");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.FAULT_MISSED);
         assertThat(rig.journal.open("fake")).hasSize(1);
     }
 
@@ -278,10 +285,7 @@ class NothingProvenTest extends RunnerRig {
         rig.strange = "the API server that answers is not this testbed's";
         var result = run(rig.experiment()
                 .inject(rig.fault.freezing(rig.machines, "node-1").untilServed()));
-        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because())
-                .isEqualTo("could not inject fault: the API server that answers is not this testbed's. Nothing was"
-                        + " touched.");
+        assertVoid(result, Reason.NOT_APPLICABLE);
         assertThat(rig.machines.acts()).isEmpty();
         assertThat(rig.journal.open("fake")).isEmpty();
     }
@@ -291,16 +295,14 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.freezing(rig.machines, "node-1");
         rig.machines.failing("thaw");
         var result = run(rig.experiment().inject(rig.fault.untilServed()));
-        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).startsWith("could not remove fault: the rollback is incomplete");
+        assertVoid(result, Reason.HARNESS_ERROR);
         assertThat(rig.journal.open("fake")).hasSize(1);
     }
 
     @Test
     void damageThatIsStillThereAfterHealing() {
         rig.fault.undo(THAW);
-        assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the fault was still in effect after its rollback");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.FAULT_MISSED);
     }
 
     @Test
@@ -310,7 +312,7 @@ class NothingProvenTest extends RunnerRig {
         });
         rig.machines.failing("thaw");
         var result = run(rig.experiment().inject(rig.fault.untilServed()));
-        assertThat(result.because()).isEqualTo("could not inject fault: the cause");
+        assertVoid(result, Reason.HARNESS_ERROR);
         assertThat(result.history().all(Entry.Voided.class).map(Entry.Voided::because))
                 .hasSize(2);
     }
@@ -318,8 +320,7 @@ class NothingProvenTest extends RunnerRig {
     @Test
     void aHistoryThatCannotBeWritten() {
         rig.fault.doing(rig.histories::close);
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .startsWith("the history could not be written");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.HARNESS_ERROR);
     }
 
     @Test
@@ -331,9 +332,7 @@ class NothingProvenTest extends RunnerRig {
                     throw FakeTime.hanging();
                 });
         var result = run(rig.experiment().under(unread).inject(rig.fault));
-        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because())
-                .isEqualTo("no acknowledged write lost: the writes of client write new could not be read back");
+        assertVoid(result, Reason.UNREADABLE);
     }
 
     @Test
@@ -360,8 +359,7 @@ class NothingProvenTest extends RunnerRig {
             }
         };
         var result = run(failover(2).promise(crashing, Promises.noAcknowledgedWriteLost()));
-        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).isEqualTo("all is well: the checker crashed: division by zero");
+        assertVoid(result, Reason.HARNESS_ERROR);
         assertThat(result.findings().get(1).verdict()).isEqualTo(Verdict.HELD);
     }
 
@@ -373,9 +371,7 @@ class NothingProvenTest extends RunnerRig {
                     rig.time.nanos() + Duration.ofSeconds(15).toNanos(), () -> rig.time.stall(Duration.ofSeconds(20)));
         });
         var result = run(rig.experiment().inject(rig.fault));
-        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because())
-                .contains("the load generator stalled, and the limit is within the measurement error");
+        assertVoid(result, Reason.PROBER_STALLED);
     }
 
     @Test
@@ -393,8 +389,7 @@ class NothingProvenTest extends RunnerRig {
                 .inject(rig.fault)
                 .linger(Duration.ofSeconds(10))
                 .timeout(Duration.ofSeconds(10)));
-        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).contains("quitter stopped sending requests before the observation ended");
+        assertVoid(result, Reason.NO_EVIDENCE);
     }
 
     @Test
@@ -405,7 +400,6 @@ class NothingProvenTest extends RunnerRig {
             return () -> {};
         });
 
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the client 'user' cannot test the stack: the token has expired");
+        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.CLIENT_FAILED);
     }
 }

@@ -6,14 +6,10 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,30 +51,6 @@ class RisingTest {
         assertThat(waves(history)).isEqualTo(3);
         assertThat(history.all(Entry.ClientEnded.class).map(Entry.ClientEnded::client))
                 .containsExactly("wave 1", "wave 2", "wave 3");
-    }
-
-    @Test
-    void aWaveHasOnlyTheMissingRate() {
-        var missing = List.of(0, 25).iterator();
-        var started = new ArrayList<Integer>();
-        record Wave(int percent, List<Integer> started) implements Workload {
-            @Override
-            public Running start(Timekeeper time, Recorder recorder) {
-                started.add(percent);
-                return Workload.together().start(time, recorder);
-            }
-
-            @Override
-            public Workload atRate(int other) {
-                return new Wave(other, started);
-            }
-        }
-        var untouched = SteadyCheck.named("three replicas", () -> new SteadyCheck.Look(true, ""));
-
-        new Rising(wave -> new Wave(100, started), 2, untouched, missing::next).start(rig.time, entry -> {});
-        rig.time.pass(Duration.ofMinutes(2));
-
-        assertThat(started).containsExactly(100, 25);
     }
 
     @Test

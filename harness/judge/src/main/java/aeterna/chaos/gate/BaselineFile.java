@@ -1,6 +1,5 @@
 package aeterna.chaos.gate;
 
-import aeterna.chaos.format.migration.Migration;
 import aeterna.chaos.gate.Baseline.ScenarioBaseline;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Problem;
@@ -24,7 +23,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class BaselineFile {
     private static final int FORMAT = 3;
     private static final String FORMAT_KEY = "format";
-    
+
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -93,19 +92,19 @@ final class BaselineFile {
     }
 
     private static void addOptionalKeys(ObjectNode tree) {
-tree.putIfAbsent("shipped", tree.booleanNode(false));
-tree.putIfAbsent("fault_revision", tree.numberNode(1));
-tree.putIfAbsent("rate_percent", tree.numberNode(ExperimentConditions.FULL_RATE));
-tree.putIfAbsent("capabilities", tree.arrayNode());
-tree.putIfAbsent("assumed", tree.arrayNode());
-for (var scenario : tree.path("scenarios")) {
-if (scenario instanceof ObjectNode keys && !keys.hasNonNull("fitted_percent")) {
-keys.put("fitted_percent", ExperimentConditions.FULL_RATE);
-}
-}
-}
+        tree.putIfAbsent("shipped", tree.booleanNode(false));
+        tree.putIfAbsent("fault_revision", tree.numberNode(1));
+        tree.putIfAbsent("rate_percent", tree.numberNode(ExperimentConditions.FULL_RATE));
+        tree.putIfAbsent("capabilities", tree.arrayNode());
+        tree.putIfAbsent("assumed", tree.arrayNode());
+        for (var scenario : tree.path("scenarios")) {
+            if (scenario instanceof ObjectNode keys && !keys.hasNonNull("fitted_percent")) {
+                keys.put("fitted_percent", ExperimentConditions.FULL_RATE);
+            }
+        }
+    }
 
-static String json(Baseline baseline) {
+    static String json(Baseline baseline) {
         var tree = MAPPER.createObjectNode().put(FORMAT_KEY, FORMAT);
         tree.setAll(MAPPER.<ObjectNode>valueToTree(baseline));
         return MAPPER.writeValueAsString(tree) + "\n";

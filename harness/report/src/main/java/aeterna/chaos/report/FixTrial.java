@@ -84,11 +84,12 @@ public record FixTrial(
     private FixTrial as(FixFile file, Series series) {
         var attempt = series.histories().stream()
                 .filter(history -> history.began().setting().trial().equals(file.trial()))
-                .findFirst()
-                .filter(any -> file.stage() != null && file.because() != null)
-                .orElseThrow(() -> new Problem(file() + " does not belong to this run", "Delete it."));
+                .findFirst();
+        if (attempt.isEmpty() || file.stage() == null || file.because() == null) {
+            throw new Problem(file() + " does not belong to this run", "Delete it.");
+        }
         var stored = new FixTrial(
-                folder, attempt, file.stage(), file.because(), Optional.empty(), file.further(), file.refusals());
+                folder, attempt.get(), file.stage(), file.because(), Optional.empty(), file.further(), file.refusals());
         return file.stage() == FixStage.REPEATED ? stored.repeated("its history is missing") : stored;
     }
 

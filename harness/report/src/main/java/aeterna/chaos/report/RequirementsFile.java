@@ -20,7 +20,7 @@ public record RequirementsFile(List<StackRequirement> requirements, List<String>
     }
 
     /**
-     * Reads the file. The project directory of an earlier release has none, and therefore no requirements.
+     * Reads the file. A project directory without it has no requirements.
      *
      * @throws aeterna.chaos.model.Problem naming the line when it is malformed
      */

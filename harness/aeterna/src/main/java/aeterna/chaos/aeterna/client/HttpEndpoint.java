@@ -17,7 +17,7 @@ import okhttp3.Request;
 import okhttp3.Response;
 
 /** The tenant endpoint of the Aeterna API. A write creates a tenant, and is acknowledged with 201 after the commit. */
-public class HttpEndpoint implements Endpoint {
+public final class HttpEndpoint implements Endpoint {
     private static final Duration LISTING = Duration.ofSeconds(20);
 
     private static final Pattern SLUG = Pattern.compile("\"slug\"\\s*:\\s*\"([^\"]*)\"");
@@ -26,7 +26,7 @@ public class HttpEndpoint implements Endpoint {
     private static final String DEFAULT_TENANT = "default";
 
     /** Served from the database alone. */
-    protected static final String DEFAULT_TENANT_PATH = "api/v1/admin/tenants/" + DEFAULT_TENANT;
+    private static final String DEFAULT_TENANT_PATH = "api/v1/admin/tenants/" + DEFAULT_TENANT;
 
     private final String name;
     private final HttpUrl tenants;
@@ -41,7 +41,7 @@ public class HttpEndpoint implements Endpoint {
     }
 
     /** @param readyPath the path that {@link #ping} requests */
-    protected HttpEndpoint(String name, String address, String readyPath) {
+    private HttpEndpoint(String name, String address, String readyPath) {
         this.name = name;
         var root = HttpUrl.get(address);
         tenants = root.newBuilder().addPathSegments("api/v1/admin/tenants").build();

@@ -21,7 +21,7 @@ import tools.jackson.core.JacksonException;
  * The memory endpoint of the Aeterna API. A write adds a memory, and is acknowledged with 200 when PostgreSQL and Qdrant have stored it.
  * A read searches both.
  */
-public class MemoryEndpoint implements Endpoint {
+public final class MemoryEndpoint implements Endpoint {
     private static final Duration LISTING = Duration.ofSeconds(20);
     private static final String LAYER = "session";
 

@@ -31,7 +31,7 @@ import okhttp3.Response;
  * <p>A write publishes an update. It counts as stored when every listener has received it, or has fetched all data after reconnecting. A
  * read also publishes, and succeeds when every listener receives the update in time.
  */
-public class OpalEndpoint implements Endpoint {
+public final class OpalEndpoint implements Endpoint {
     private static final Duration QUESTION = Duration.ofSeconds(3);
 
     /** The timeout for the listeners to connect and fetch all data. */
@@ -58,11 +58,6 @@ public class OpalEndpoint implements Endpoint {
         this(name, HttpUrl.get(any), servers.stream().map(HttpUrl::get).toList(), new Updates(false));
     }
 
-    /** A copy of another endpoint for servers without a broadcast backbone. See {@link #withoutBackbone}. */
-    protected OpalEndpoint(OpalEndpoint connected) {
-        this(connected.name, connected.any, connected.servers, new Updates(true));
-    }
-
     private OpalEndpoint(String name, HttpUrl any, List<HttpUrl> servers, Updates updates) {
         this.name = name;
         this.any = any;
@@ -72,7 +67,7 @@ public class OpalEndpoint implements Endpoint {
 
     /** An endpoint for servers that do not broadcast: an update counts as delivered once any one listener has it. */
     public OpalEndpoint withoutBackbone() {
-        return new OpalEndpoint(this);
+        return new OpalEndpoint(name, any, servers, new Updates(true));
     }
 
     @Override

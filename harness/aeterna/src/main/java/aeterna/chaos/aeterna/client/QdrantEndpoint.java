@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
  * A Qdrant endpoint. A write stores a point, and is acknowledged at the write consistency of the collection. A read searches for a point
  * that always exists.
  */
-public class QdrantEndpoint implements Endpoint {
+public final class QdrantEndpoint implements Endpoint {
     private static final Duration LISTING = Duration.ofSeconds(20);
 
     /** Marks the harness's points, except the search target, so that they can be deleted without touching the application's. */

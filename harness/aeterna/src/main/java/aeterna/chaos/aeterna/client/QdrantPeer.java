@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * A client for the cluster API of one Qdrant peer. Thread-safe; keeps no connections. A method throws {@link IOException} if the peer does
  * not respond or refuses the request, or if the peers do not agree on a change in time.
  */
-public class QdrantPeer {
+public final class QdrantPeer {
     /** A peer responds within milliseconds. The margin is for a busy host. */
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 

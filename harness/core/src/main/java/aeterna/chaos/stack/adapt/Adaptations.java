@@ -30,11 +30,6 @@ public record Adaptations(
         List<String> sharedClasses) {
     private static final ObjectId RECORD = new ObjectId("v1", "ConfigMap", "kube-system", "aeterna-chaos-adaptations");
 
-    public Adaptations {
-        // The records of earlier releases lack it.
-        sharedClasses = sharedClasses == null ? List.of() : sharedClasses;
-    }
-
     /** The StorageClasses whose volumes stand in for those of a production cluster. */
     public List<String> substituteClasses() {
         return withOwnClasses(storageClasses, localClasses);
@@ -66,11 +61,8 @@ public record Adaptations(
         var labels = nodeLabels.values().stream()
                 .flatMap(ofNode -> ofNode.entrySet().stream())
                 .map(label -> label.getKey() + "=" + label.getValue());
-        return Stream.of(
-                        storageClasses.stream(),
-                        priorityClasses.stream(),
-                        labels,
-                        Stream.of("capacity").filter(any -> allocatable))
+        var capacity = allocatable ? Stream.of("capacity") : Stream.<String>empty();
+        return Stream.of(storageClasses.stream(), priorityClasses.stream(), labels, capacity)
                 .flatMap(names -> names)
                 .distinct()
                 .sorted();

@@ -92,17 +92,20 @@ final class RecordMigrations {
         return adding("", "topology", "ownersEnd", "buildCommand")
                 .withDefault(List.of(), "sources", "options")
                 .withDefault(Trial.ONLY, "trial")
-                .withDefault(ExperimentConditions.UNKNOWN, "conditions").then(RecordMigrations::renameOptions);
-}
+                .withDefault(ExperimentConditions.UNKNOWN, "conditions")
+                .then(RecordMigrations::renameOptions);
+    }
 
-/** A report repeats the options of its run in the commands that it suggests. */
-private static void renameOptions(ObjectNode setting) {
-var renamed = setting.arrayNode();
-for (var option : setting.get("options")) {
-renamed.add(option.asString().replaceFirst("^--images=", "--image-source=").replaceFirst("^--flavour=", "--flavor="));
-}
-setting.set("options", renamed);
-}
+    /** A report repeats the options of its run in the commands that it suggests. */
+    private static void renameOptions(ObjectNode setting) {
+        var renamed = setting.arrayNode();
+        for (var option : setting.get("options")) {
+            renamed.add(option.asString()
+                    .replaceFirst("^--images=", "--image-source=")
+                    .replaceFirst("^--flavour=", "--flavor="));
+        }
+        setting.set("options", renamed);
+    }
 
     private static Migration conditions() {
         return adding("", "probeImage", "experimentsFile")

@@ -30,8 +30,7 @@ public record Identity(String cluster, SortedMap<String, String> containers, Sor
 
     public Identity {
         containers = new TreeMap<>(containers);
-        // Absent in testbeds of earlier releases.
-        addresses = addresses == null ? new TreeMap<>() : new TreeMap<>(addresses);
+        addresses = new TreeMap<>(addresses);
     }
 
     /** Empty if the testbed's creation has not completed. */

@@ -33,23 +33,23 @@ public record VerifiedNodes(DockerEngine engine, String testbed, Topology topolo
     public String address(String node, Container container) {
         return container.getNetworkSettings().getNetworks().values().stream()
                 .findFirst()
-                .map(network -> given(network).orElse(network.getIpAddress()))
+                .map(network -> staticAddress(network).orElse(network.getIpAddress()))
                 .filter(address -> !address.isEmpty())
-                .orElseGet(() -> kept(node).orElse(""));
+                .orElseGet(() -> recordedAddress(node).orElse(""));
     }
 
     /** The node's original address if it is dynamic, so Docker may reassign it while the node is off; otherwise empty. */
-    public Optional<String> lent(String node, Container container) {
-        return kept(node)
+    public Optional<String> dynamicAddress(String node, Container container) {
+        return recordedAddress(node)
                 .filter(address -> container.getNetworkSettings().getNetworks().values().stream()
-                        .allMatch(network -> given(network).isEmpty()));
+                        .allMatch(network -> staticAddress(network).isEmpty()));
     }
 
-    private Optional<String> kept(String node) {
+    private Optional<String> recordedAddress(String node) {
         return identity.map(known -> known.addresses().get(node));
     }
 
-    private static Optional<String> given(ContainerNetwork network) {
+    private static Optional<String> staticAddress(ContainerNetwork network) {
         return Optional.ofNullable(network.getIpamConfig()).map(ContainerNetwork.Ipam::getIpv4Address);
     }
 

@@ -94,9 +94,7 @@ class IdentityTest {
     @Test
     void whatIsWrittenDownIsReadAgain() {
         assertThat(Identity.parse(identity("cluster-1").text())).isEqualTo(identity("cluster-1"));
-        // As earlier versions wrote it.
-        assertThat(Identity.parse("{\"cluster\":\"cluster-1\",\"containers\":{\"node-1\":\"a1\"}}"))
-                .isEqualTo(identity("cluster-1"));
+
         assertThatThrownBy(() -> Identity.parse("")).isInstanceOf(Problem.class);
         assertThatThrownBy(() -> Identity.parse("{\"cluster\":7")).isInstanceOf(Problem.class);
     }

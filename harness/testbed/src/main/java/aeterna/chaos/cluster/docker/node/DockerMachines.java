@@ -195,7 +195,7 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
     public void powerOn(Collection<String> nodes) {
         each(workers(nodes), container -> {
             if (power(container) == Power.OFF) {
-                own.lent(container.getLabels().get(Labels.NODE), container)
+                own.dynamicAddress(container.getLabels().get(Labels.NODE), container)
                         .ifPresent(address -> engine.assignAddress(container.getId(), testbed, address));
             }
             try {
