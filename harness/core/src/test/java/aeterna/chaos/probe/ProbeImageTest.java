@@ -179,7 +179,7 @@ class ProbeImageTest {
                 .forEach(command::add);
         command.set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(1, List.of("--limit-modules", modules.group(1)));
-        command.addAll(List.of(plan.toString(), "0"));
+        command.addAll(List.of(plan.toString(), "0", "300"));
         return command;
     }
 
