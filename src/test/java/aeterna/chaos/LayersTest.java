@@ -9,6 +9,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.model.History;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -94,12 +95,7 @@ class LayersTest {
     /** What the design keeps apart: these packages do not know each other. */
     private static final Set<String> PEERS = Set.of("fault", "workload", "stack", "check", "audit", "report");
 
-    private static final Set<String> FRONT_DOORS = Set.of("cli", "junit", "session", "wiring", "scenarios");
-
-    /** A released type cannot move to the package of its parts, so it counts as a member of that package. */
-    private static final Map<String, String> BELONGS_TO = Map.of(
-            "wiring.Session", "session",
-            "wiring.RunRequest", "session");
+    private static final Set<String> FRONT_DOORS = Set.of("cli", "junit", "wiring", "release", "session", "scenarios");
 
     private static JavaClasses harness;
 
@@ -255,6 +251,19 @@ class LayersTest {
                         })));
     }
 
+    /** What differs for an upgrade is in its {@code FaultCourse}. */
+    @Test
+    void anAttemptKnowsNoKindOfFault() {
+        check(noClasses()
+                .that()
+                .haveFullyQualifiedName(named("run.Attempt"))
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*(Upgrade|ReleaseEvent).*")
+                .orShould()
+                .callMethod(History.class, "isUpgrade"));
+    }
+
     /** The drawing in {@code docs/project/architecture.md}: a package knows those on lower lines, and none is missing. */
     @Test
     void theDrawingOfThePackagesIsTrue() throws IOException {
@@ -277,7 +286,7 @@ class LayersTest {
         Function<JavaClass, String> drawn = found -> packages.computeIfAbsent(
                 found,
                 type -> lines.descendingKeySet().stream()
-                        .filter(name -> (packageOf(type) + ".").startsWith(name + "."))
+                        .filter(name -> (type.getBaseComponentType().getPackageName() + ".").startsWith(name + "."))
                         .findFirst()
                         .orElse(type.getPackageName()));
         assertThat(harness.stream().map(drawn).collect(Collectors.toSet())).isEqualTo(lines.keySet());
@@ -302,7 +311,9 @@ class LayersTest {
         var packages = new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                return type.getName().startsWith(ROOT) ? SliceIdentifier.of(packageOf(type)) : SliceIdentifier.ignore();
+                return type.getName().startsWith(ROOT)
+                        ? SliceIdentifier.of(type.getBaseComponentType().getPackageName())
+                        : SliceIdentifier.ignore();
             }
 
             @Override
@@ -311,12 +322,6 @@ class LayersTest {
             }
         };
         check(slices().assignedFrom(packages).should().beFreeOfCycles());
-    }
-
-    private static String packageOf(JavaClass type) {
-        var topLevel =
-                type.getBaseComponentType().getName().replaceFirst("\\$.*", "").replace(ROOT + ".", "");
-        return BELONGS_TO.containsKey(topLevel) ? named(BELONGS_TO.get(topLevel)) : type.getPackageName();
     }
 
     /** What a run is asked for is handed over as a {@link aeterna.chaos.wiring.RunRequest}. */

@@ -28,9 +28,9 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.planted.Sabotaged.How;
 import aeterna.chaos.run.AttemptContext;
+import aeterna.chaos.run.AttemptRunner;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Result;
-import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
@@ -181,14 +181,13 @@ class SabotageIT {
                     new TreeMap<>(),
                     Expectation.held(),
                     List.of());
-            var runner = new Runner(
-                    sabotaged,
-                    time,
-                    new Journal(folder.resolve("journal.jsonl"), time),
-                    histories,
-                    new AttemptContext(setting, List.of(), List.of(), folder),
-                    Progress.none());
-            return runner.run(experiment);
+            return new AttemptRunner(
+                            sabotaged,
+                            time,
+                            new Journal(folder.resolve("journal.jsonl"), time),
+                            histories,
+                            Progress.none())
+                    .run(experiment, new AttemptContext(setting, List.of(), List.of(), folder));
         } finally {
             // The way back leads to where the act was meant to go, and not to where sabotage took it.
             Healing.of(testbed.machines()).heal();

@@ -10,7 +10,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.RunDirectory;
-import aeterna.chaos.session.RunResult;
+import aeterna.chaos.wiring.RunResult;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

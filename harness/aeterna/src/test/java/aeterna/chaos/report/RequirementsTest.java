@@ -18,7 +18,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.output.MarkdownSummary;
 import aeterna.chaos.report.page.Page;
-import aeterna.chaos.session.RunReporter;
+import aeterna.chaos.wiring.RunReporter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -13,9 +13,8 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.rounds.RoundRules;
-import aeterna.chaos.rounds.Rounds;
-import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.trials.RoundRules;
+import aeterna.chaos.trials.StackVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -112,7 +111,7 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
                         random));
     }
 
-    private SimulatedGates gates(int runs, Supplier<GatePolicy> policies, SimulatedStage.TrialSource source) {
+    private SimulatedGates gates(int runs, Supplier<GatePolicy> policies, SimulatedStage.TrialScript source) {
         var usually = new TreeMap<String, Duration>();
         measured.scenarios().keySet().forEach(name -> usually.put(name, durations.apply(name)));
         var codes = new ArrayList<Integer>();
@@ -120,11 +119,7 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         for (var run = 0; run < runs; run++) {
             var policy = policies.get();
             var stage = new SimulatedStage(usually, source);
-            new Rounds(
-                            new RoundRules(policy, 1, Optional.of(Duration.ofDays(1)), Optional.empty(), true),
-                            stage,
-                            usually)
-                    .run();
+            stage.run(new RoundRules(policy, 1, Optional.of(Duration.ofDays(1)), true), usually, Optional.empty());
             codes.add(stage.result(policy).exitCode());
             took.add(stage.elapsed());
         }

@@ -10,9 +10,9 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.run.AttemptContext;
+import aeterna.chaos.run.AttemptRunner;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.PreviousExperiment;
-import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.verdict.LoadLevel;
@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Runs simulations through the real {@link Runner}. Unless stated otherwise, only evidence is written to the directory. */
+/** Runs simulations through the real {@link AttemptRunner}. Unless stated otherwise, only evidence is written to the directory. */
 public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNaming naming) {
     public SimulatedRuns(Path directory, Supplier<RunLedger> ledger) {
         this(directory, ledger, ClientNaming.TESTBED);
@@ -135,8 +135,8 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
                     ledger.get(),
                     List.of(),
                     LoadLevel.UNCHANGED);
-            return new Runner(testbed, time, journal, histories, context, Progress.none())
-                    .run(experiment)
+            return new AttemptRunner(testbed, time, journal, histories, Progress.none())
+                    .run(experiment, context)
                     .history();
         }
     }

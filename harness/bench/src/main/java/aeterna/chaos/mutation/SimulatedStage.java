@@ -5,33 +5,39 @@ import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.results.GateResult;
-import aeterna.chaos.rounds.RoundStage;
-import aeterna.chaos.rounds.StackVersion;
-import aeterna.chaos.verdict.trial.Repetition;
+import aeterna.chaos.trials.PlannedTrial;
+import aeterna.chaos.trials.RoundRules;
+import aeterna.chaos.trials.Rounds;
+import aeterna.chaos.trials.StackVersion;
+import aeterna.chaos.trials.TrialLog;
+import aeterna.chaos.trials.TrialLoop;
+import aeterna.chaos.trials.TrialStage;
+import aeterna.chaos.trials.WantedStack;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Runs a gate's rounds on made-up trials. A deployment takes no time. */
-final class SimulatedStage implements RoundStage {
+final class SimulatedStage implements TrialStage, Rounds.RoundListener {
     private final Map<String, Duration> durations;
-    private final TrialSource source;
+    private final TrialScript source;
     private final Map<StackVersion, List<History>> histories =
             Map.of(StackVersion.RELEASE, new ArrayList<>(), StackVersion.REFERENCE, new ArrayList<>());
     private final Map<String, String> pending = new TreeMap<>();
     private final List<String> doubts = new ArrayList<>();
-    private StackVersion deployed = StackVersion.RELEASE;
+
     private Duration elapsed = Duration.ZERO;
 
     /** Makes up the result of one attempt. */
-    interface TrialSource {
+    interface TrialScript {
         History trial(String experiment, StackVersion version, Trial trial, Duration elapsed);
     }
 
-    SimulatedStage(Map<String, Duration> durations, TrialSource source) {
+    SimulatedStage(Map<String, Duration> durations, TrialScript source) {
         this.durations = durations;
         this.source = source;
     }
@@ -44,21 +50,14 @@ final class SimulatedStage implements RoundStage {
                 .and(List.of(), List.copyOf(pending.values()));
     }
 
-    @Override
-    public Duration elapsed() {
+    /** Runs the rounds of those experiments. A later call resumes the run. */
+    void run(RoundRules rules, Map<String, Duration> usually, Optional<Duration> budget) {
+        var log = new TrialLog(this::elapsed, budget, histories::get);
+        new TrialLoop(this, log).run(new Rounds(rules, usually, name -> runner -> {}, this, log));
+    }
+
+    Duration elapsed() {
         return elapsed;
-    }
-
-    @Override
-    public List<History> earlier(String experiment, StackVersion version) {
-        return histories.get(version).stream()
-                .filter(history -> history.began().setting().scenario().equals(experiment))
-                .toList();
-    }
-
-    @Override
-    public StackVersion deployed() {
-        return deployed;
     }
 
     @Override
@@ -72,18 +71,14 @@ final class SimulatedStage implements RoundStage {
     }
 
     @Override
-    public void deploy(StackVersion version) {
-        deployed = version;
-    }
+    public void install(WantedStack stack, TrialLog soFar) {}
 
     @Override
-    public List<History> run(String experiment, Repetition trial) {
-        return SimulatedRuns.attempts(trial, attempt -> {
-            var history = source.trial(experiment, deployed, attempt, elapsed);
-            histories.get(deployed).add(history);
-            elapsed = elapsed.plus(durations.get(experiment));
-            return history;
-        });
+    public void run(PlannedTrial trial, TrialLog soFar, Consumer<History> stored) {
+        var history = source.trial(trial.experiment(), trial.measured(), trial.attempt(), elapsed);
+        histories.get(trial.measured()).add(history);
+        elapsed = elapsed.plus(durations.get(trial.experiment()));
+        stored.accept(history);
     }
 
     @Override

@@ -10,9 +10,8 @@ import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.GateResult;
-import aeterna.chaos.rounds.RoundRules;
-import aeterna.chaos.rounds.Rounds;
-import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.trials.RoundRules;
+import aeterna.chaos.trials.StackVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,16 +60,10 @@ class RoundsTest {
     }
 
     private GateResult run(GatePolicy policy, Map<String, Duration> experiments, int minutes) {
-        new Rounds(
-                        new RoundRules(
-                                policy,
-                                1,
-                                Optional.of(Duration.ofDays(1)),
-                                Optional.of(Duration.ofMinutes(minutes)),
-                                true),
-                        stage,
-                        experiments)
-                .run();
+        stage.run(
+                new RoundRules(policy, 1, Optional.of(Duration.ofDays(1)), true),
+                experiments,
+                Optional.of(Duration.ofMinutes(minutes)));
         return stage.result(policy);
     }
 
@@ -122,7 +115,7 @@ class RoundsTest {
     @Test
     void aResumedGateContinuesTheAttempts() {
         seconds.put("short1.1", STARVED);
-        new Rounds(new RoundRules(baseline, 1, Optional.empty(), Optional.empty(), false), stage, BOTH).run();
+        stage.run(new RoundRules(baseline, 1, Optional.empty(), false), BOTH, Optional.empty());
         assertThat(stage.result(baseline).exitCode()).isEqualTo(3);
         assertThat(run(baseline, BOTH, 99).exitCode()).isZero();
         assertThat(order()).isEqualTo("short long short short");
@@ -138,7 +131,7 @@ class RoundsTest {
     @Test
     void aFixedNumberRunsInFullAndStarvedMissesNeverFailTheGate() {
         seconds.put("short", STARVED);
-        new Rounds(new RoundRules(baseline, 8, Optional.empty(), Optional.empty(), true), stage, BOTH).run();
+        stage.run(new RoundRules(baseline, 8, Optional.empty(), true), BOTH, Optional.empty());
         assertThat(order()).isEqualTo(("short ".repeat(5) + "long ").repeat(8).strip());
         assertThat(stage.result(baseline).exitCode()).isEqualTo(3);
     }

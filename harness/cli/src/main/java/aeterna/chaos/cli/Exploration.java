@@ -88,7 +88,7 @@ final class Exploration implements ScheduleRunner {
 
     private KnownFailures knownFailures() {
         return new KnownFailures(
-                name -> session.expectation(experimentName(FaultCatalog.storedName(name))),
+                name -> session.record().expectation(experimentName(FaultCatalog.storedName(name))),
                 request.stack().own().stream()
                         .flatMap(own -> own.file().experiments().stream())
                         .collect(Collectors.toMap(ExperimentSpec::name, ExperimentSpec::fault)));
@@ -133,7 +133,7 @@ final class Exploration implements ScheduleRunner {
         // The report's command to reproduce a run needs its schedule.
         var file = new ScheduleFile(session.folder().path().resolve("schedules"), name);
         file.write(List.of(), schedule);
-        session.recordExperimentsFile(file.path().toString());
+        session.record().experimentsFile(file.path().toString());
         var scenario = request.stack().own().isPresent() ? experimentName(name) : "explore." + name;
         session.ready(scenario, StackFaults.USUALLY);
         var experiment = retried(() -> faults.experiment(name, schedule.fault(), session.stack(ComponentStack.class)))

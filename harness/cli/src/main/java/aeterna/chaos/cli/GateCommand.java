@@ -6,7 +6,7 @@ import aeterna.chaos.cli.options.GateOptions;
 import aeterna.chaos.cli.options.RunArgument;
 import aeterna.chaos.cli.options.StoredSelection;
 import aeterna.chaos.gate.GateScope;
-import aeterna.chaos.session.RunGate;
+import aeterna.chaos.wiring.RunGate;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

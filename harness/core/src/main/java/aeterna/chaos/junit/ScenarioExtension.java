@@ -1,5 +1,6 @@
 package aeterna.chaos.junit;
 
+import aeterna.chaos.console.Console;
 import aeterna.chaos.extension.LibraryConflict;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.model.Problem;
@@ -68,12 +69,16 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
         if (!about.topology().isEmpty()) {
             requireTopology(scenario, about.topology(), session.testbed().topology(), request.home());
         }
-        if (!about.usually().isEmpty() && ScenarioRounds.finished(context).isEmpty()) {
+        var ofTrial = Optional.ofNullable(ScenarioRun.store(context).get(Runner.class, Runner.class));
+        if (ofTrial.isEmpty()
+                && !about.usually().isEmpty()
+                && ScenarioRounds.finished(context).isEmpty()) {
             session.ready(name(context), DurationText.parse(about.usually()));
         }
-        var test = DiscoverySelectors.selectUniqueId(context.getUniqueId());
-        context.getTestMethod()
-                .ifPresent(any -> session.repeatWith(name(context), () -> ScenarioRun.trial(request, session, test)));
+        if (context.getTestMethod().isPresent()) {
+            var test = DiscoverySelectors.selectUniqueId(context.getUniqueId());
+            session.register(name(context), runner -> ScenarioRun.trial(request, session, test, runner));
+        }
         var type = parameter.getParameter().getType();
         if (type.equals(Session.class)) {
             return session;
@@ -96,15 +101,15 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
             return session.time();
         }
         session.ledger().userCodeRan();
-        if (!scenario.getName().startsWith("aeterna.chaos.") && System.getProperty("chaos.command") == null) {
-            session.rerunBy(
-                    name(context),
-                    BuildCommand.of(
-                            scenario.getSimpleName(),
-                            context.getRequiredTestMethod().getName(),
-                            System.getProperties()));
-        }
-        return session.runner(name(context), Catalogue.sources(scenario).toArray(String[]::new));
+        var byLauncher = scenario.getName().startsWith("aeterna.chaos.") || System.getProperty("chaos.command") != null;
+        var command = byLauncher
+                ? ""
+                : BuildCommand.of(
+                        scenario.getSimpleName(),
+                        context.getRequiredTestMethod().getName(),
+                        System.getProperties());
+        session.record().describe(name(context), Catalogue.sources(scenario), command);
+        return ofTrial.orElseGet(() -> session.runner(name(context)));
     }
 
     /** The session of the run. The first call opens it, unless the topology does not suit the scenario. */
@@ -151,17 +156,21 @@ public final class ScenarioExtension implements BeforeAllCallback, ParameterReso
 
     static Harness harness(RunRequest request) {
         var environment = Environment.ofProcess();
-        return Harness.of(request, new SystemPrograms(environment.getOrDefault("PATH", "")), environment);
+        return request.harness(new SystemPrograms(environment.getOrDefault("PATH", "")), environment);
     }
 
     private static OpenSession open(RunRequest request, ExtensionContext context) {
-        var environment = Environment.ofProcess();
         var needed = ScenarioRun.used(context)
                 .ids()
                 .map(ids -> request.using(ids, plan(request)))
                 .orElse(request);
         return new OpenSession(
-                Session.open(needed, new SystemPrograms(environment.getOrDefault("PATH", "")), environment),
+                Session.open(
+                        needed,
+                        ScenarioRun.selection(context).keySet(),
+                        harness(needed),
+                        Console.ofSystem(needed.commandOptions()),
+                        Timekeeper.system()),
                 ScenarioRun.store(context));
     }
 

@@ -32,14 +32,12 @@ final class ScenarioRounds implements BeforeAllCallback, InvocationInterceptor {
         });
         if (!usually.isEmpty()) {
             var session = ScenarioExtension.session(context);
-            store(context)
-                    .getOrComputeIfAbsent(
-                            RoundOutcomes.class,
-                            key -> RoundOutcomes.of(
-                                    session,
-                                    usually,
-                                    name -> ScenarioRun.trial(
-                                            request, session, selected.get(name).selector())));
+            usually.keySet()
+                    .forEach(name -> session.register(
+                            name,
+                            runner -> ScenarioRun.trial(
+                                    request, session, selected.get(name).selector(), runner)));
+            store(context).getOrComputeIfAbsent(RoundOutcomes.class, key -> RoundOutcomes.of(session, usually));
         }
     }
 
@@ -49,8 +47,9 @@ final class ScenarioRounds implements BeforeAllCallback, InvocationInterceptor {
 
     /** Present if the test has had its trials. */
     static Optional<RoundOutcomes> finished(ExtensionContext context) {
-        return Optional.ofNullable(store(context).get(RoundOutcomes.class, RoundOutcomes.class))
-                .filter(any -> ScenarioRun.selection(context).containsKey(ScenarioExtension.name(context)));
+        return ScenarioRun.selection(context).containsKey(ScenarioExtension.name(context))
+                ? Optional.ofNullable(store(context).get(RoundOutcomes.class, RoundOutcomes.class))
+                : Optional.empty();
     }
 
     @Override
@@ -95,7 +94,7 @@ final class ScenarioRounds implements BeforeAllCallback, InvocationInterceptor {
         interceptBeforeEachMethod(invocation, method, context);
     }
 
-    private static boolean reported(Invocation<?> invocation, ExtensionContext context) throws Throwable {
+    private static boolean reported(Invocation<?> invocation, ExtensionContext context) {
         var outcomes = finished(context);
         if (outcomes.isPresent()) {
             invocation.skip();

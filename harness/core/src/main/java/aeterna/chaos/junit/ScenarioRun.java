@@ -1,8 +1,9 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.session.RunResult;
+import aeterna.chaos.run.Runner;
 import aeterna.chaos.wiring.RunRequest;
+import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,8 +54,8 @@ public final class ScenarioRun {
         }
     }
 
-    /** Runs one scenario in an open session, and throws its failure. No listener sees it, so reports do not count it as a test. */
-    static void trial(RunRequest request, Session session, DiscoverySelector scenario) throws Throwable {
+    /** Runs one scenario with the runner of a trial, and throws its failure. No listener sees it, so reports do not count it as a test. */
+    static void trial(RunRequest request, Session session, DiscoverySelector scenario, Runner runner) throws Throwable {
         var summary = new SummaryGeneratingListener();
         var config = LauncherConfig.builder()
                 .enableLauncherSessionListenerAutoRegistration(false)
@@ -62,6 +63,7 @@ public final class ScenarioRun {
                 .build();
         try (var junit = LauncherFactory.openSession(config)) {
             junit.getStore().put(Namespace.create(STORE), Session.class, session);
+            junit.getStore().put(Namespace.create(STORE), Runner.class, runner);
             execute(junit, request, List.of(scenario), summary);
         }
         var failures = summary.getSummary().getFailures();

@@ -1,7 +1,7 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.report.ShardFile;
-import aeterna.chaos.session.RunResult;
+import aeterna.chaos.wiring.RunResult;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.TestPlan;
 

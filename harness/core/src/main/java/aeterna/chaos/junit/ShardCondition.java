@@ -1,9 +1,9 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.console.Console;
-import aeterna.chaos.session.RunResult;
-import aeterna.chaos.session.ShardProgress;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.RunResult;
+import aeterna.chaos.wiring.ShardProgress;
 import java.util.List;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;

@@ -16,6 +16,11 @@ public interface UpgradePlan {
     /** The experiment's name in histories. */
     String experiment();
 
+    /** Whether a Java scenario of that name has its clients and promises. Otherwise it is a part of every gate. */
+    default boolean isScenario() {
+        return false;
+    }
+
     /** Why these versions cannot be upgraded in place; it continues a sentence after "because". */
     Optional<String> obstacle();
 

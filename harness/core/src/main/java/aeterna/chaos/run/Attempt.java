@@ -11,7 +11,6 @@ import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Ledger;
@@ -20,7 +19,6 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
-import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
@@ -39,7 +37,7 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 
 /**
- * One attempt at an experiment, with one method for each phase of {@link Runner#run}, in order.
+ * One attempt at an experiment, with one method for each phase of {@link AttemptRunner}, in order.
  *
  * <p>It goes through these states:
  *
@@ -68,8 +66,6 @@ final class Attempt {
     /** The longest wait for the host between choosing the targets and the injection. */
     private static final Duration AFTER_PREPARATION = Duration.ofSeconds(3);
 
-    private static final Duration ONE_VERSION = Duration.ofSeconds(6);
-
     private final Experiment experiment;
     private final Testbed testbed;
     private final Timekeeper time;
@@ -91,6 +87,7 @@ final class Attempt {
     private final List<Observer.Watch> watches = new ArrayList<>();
     private final WaitDiagnosis waitDiagnosis;
     private final Progress progress;
+    private FaultCourse course = FaultCourse.DAMAGE;
     private long landedAt;
 
     /** When the fault was complete or, later, removed: the observation counts from it. */
@@ -265,6 +262,7 @@ final class Attempt {
         aborting.require();
         fault.verifyIdentity();
         var hit = injection.prepare().hit();
+        course = fault.course(steadiness, early, watches);
         recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(watch -> watch.beforeFault(hit)));
         // Following the logs of whole nodes saturates the host for a moment. Requests that this delays would count
         // towards the outage.
@@ -276,7 +274,7 @@ final class Attempt {
         early.begin();
         injection.inject();
         lastEvent = time.nanos();
-        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !fault.isUpgrade()) {
+        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !course.staysHealthy()) {
             steadiness.rest(WHILE_HELD);
         }
         steadiness.begin();
@@ -315,9 +313,7 @@ final class Attempt {
         injection.requireLanded();
         landedAt = time.nanos();
         seemedRecovered = landedAt;
-        if (fault.isUpgrade() && !fault.stuck()) {
-            recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::upgraded));
-        }
+        course.landed();
     }
 
     void hold() throws Exception {
@@ -330,24 +326,13 @@ final class Attempt {
             return;
         }
         if (experiment.fault().requires().contains(Capability.CHANGES)) {
-            beforeEnd();
+            course.beforeEnd();
             clients.readBeforeRollback();
         }
     }
 
-    /**
-     * Whether an upgrade has failed for certain. Its stack is discarded, so no rollback or recovery is awaited. Only the cause needs a
-     * few seconds of the deployed version alone.
-     */
     private boolean abandoned() {
-        return fault.isUpgrade()
-                && (fault.stuck() || (early.failed() && time.since(lastEvent).compareTo(ONE_VERSION) >= 0));
-    }
-
-    private void beforeEnd() throws InterruptedException {
-        if (fault.isUpgrade()) {
-            recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::beforeEnd));
-        }
+        return course.abandoned(time.since(lastEvent));
     }
 
     private void holdFault() throws Exception {
@@ -363,7 +348,7 @@ final class Attempt {
                         case FIXED -> true;
                         case ONE_SHOT -> clients.served(landedAt) || givesUp();
                         case UNTIL_SERVED ->
-                            (heldAsPromisesNeed() && recoveredForCertain() && releaseSettled()) || givesUp();
+                            (heldAsPromisesNeed() && recoveredForCertain() && course.settled()) || givesUp();
                     };
             if (hold.kind() != Hold.Kind.ONE_SHOT
                     && (enough || fault.sinceLastPoll().compareTo(StepInProgress.STAYS) >= 0)) {
@@ -378,23 +363,14 @@ final class Attempt {
             throw new InconclusiveException(
                     Reason.FAULT_MISSED, "the witness could not verify that the fault stayed in place");
         }
-        if (!over && fault.isUpgrade()) {
-            Optional.of(steadiness.look())
-                    .filter(look -> !look.steady())
-                    .ifPresent(look -> fault.stuck("the release did not stay healthy: " + look.seen()));
+        if (!over) {
+            course.timedOut();
         }
         if (over && clients.served(landedAt)) {
             recorder.record(new Entry.Served(time.nanos()));
         } else if (!clients.served(landedAt)) {
             waitDiagnosis.askOnceMore();
         }
-    }
-
-    /** An operator may begin its rollout late, and a new pod may crash once it was Ready. The rollback would hide both. */
-    private boolean releaseSettled() {
-        return !fault.isUpgrade()
-                || steadiness.unsteadyAt()
-                        < time.nanos() - experiment.judging().quiet().toNanos();
     }
 
     /** Requests that are in flight when the clients seem to have recovered may still fail. */
@@ -420,7 +396,7 @@ final class Attempt {
         steadiness.rest(Duration.ZERO);
         clients.endSurge();
         if (!steps.isVoid() && !abandoned()) {
-            fault.rollBack();
+            course.remove();
         }
         try {
             injection.heal();
@@ -470,12 +446,12 @@ final class Attempt {
         early.end();
         var answered = clients.answered();
         var someAnswered = answered || clients.someAnswered();
-        beforeEnd();
+        course.beforeEnd();
         steadiness.end();
         clients.stop();
         if (abandoned()) {
             // Missing keys need the time for lag to count as lost. Without any answer, nothing can be read.
-            clients.readBack(someAnswered ? LedgerReader.LAG.plus(ONE_VERSION) : WATCH, false);
+            clients.readBack(someAnswered ? LedgerReader.LAG.plus(FaultCourse.TIME_FOR_CAUSE) : WATCH, false);
             return;
         }
         // If the clients get no responses, the read-back needs a repair first.
@@ -557,19 +533,9 @@ final class Attempt {
         return objection.isEmpty() ? judgement : experiment.judge(recorder.history());
     }
 
-    /** An upgrade that keeps its promises can still fail the gate. By default, that takes a disruption of a tenth of the limit. */
     private boolean needsCause(Judgement judgement) {
         return judgement.verdict() == Verdict.BROKEN
-                || (judgement.verdict() == Verdict.HELD
-                        && recorder.history().isUpgrade()
-                        && judgement.findings().stream().anyMatch(Attempt::isNotableOutage));
-    }
-
-    private static boolean isNotableOutage(Finding finding) {
-        return PromiseIds.covers("recoveryTime", finding.id())
-                && finding.measured()
-                        .flatMap(took -> finding.limit().filter(limit -> took.compareTo(limit.dividedBy(10)) > 0))
-                        .isPresent();
+                || (judgement.verdict() == Verdict.HELD && course.needsCause(judgement.findings()));
     }
 
     /** Returns false if it was interrupted. The verdict stands whatever happens here. */

@@ -7,10 +7,10 @@ import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
@@ -18,6 +18,7 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
@@ -32,7 +33,7 @@ final class RunningFault implements FaultInProgress {
     private final Testbed testbed;
     private final Timekeeper time;
     private final Journal journal;
-    private final AttemptRecorder notes;
+    private final AttemptRecorder recorder;
     private final AttemptGuard guard;
     private PreparedFault preparedFault;
     private boolean rollbackPending;
@@ -45,14 +46,14 @@ final class RunningFault implements FaultInProgress {
             Testbed testbed,
             Timekeeper time,
             Journal journal,
-            AttemptRecorder notes,
+            AttemptRecorder recorder,
             AttemptGuard guard) {
         this.guard = guard;
         this.experiment = experiment;
         this.testbed = testbed;
         this.time = time;
         this.journal = journal;
-        this.notes = notes;
+        this.recorder = recorder;
     }
 
     void requireCapable() throws InconclusiveException {
@@ -81,7 +82,7 @@ final class RunningFault implements FaultInProgress {
 
     @Override
     public Injected prepare() throws Exception {
-        var setting = notes.history().began().setting();
+        var setting = recorder.history().began().setting();
         var random = new Random(31 * setting.seed() + setting.scenario().hashCode());
         preparedFault =
                 time.within(experiment.timeout(), () -> experiment.fault().prepare(testbed, random));
@@ -93,9 +94,11 @@ final class RunningFault implements FaultInProgress {
     }
 
     /** Refuses the injection unless the witness confirms that the fault's effect is absent. */
-    static void requireUntouched(Optional<Observation> sighting, AttemptRecorder notes) throws InconclusiveException {
+    static void requireUntouched(Optional<Observation> sighting, AttemptRecorder recorder)
+            throws InconclusiveException {
         var before = sighting.orElseThrow(() -> new InconclusiveException(
-                Reason.FAULT_MISSED, "the witness could not check the state before the fault" + notes.lastTrouble()));
+                Reason.FAULT_MISSED,
+                "the witness could not check the state before the fault" + recorder.lastTrouble()));
         if (before.seen() != Extent.NOTHING) {
             throw new InconclusiveException(
                     Reason.FAULT_MISSED, "the fault's effect was present before the injection: " + before);
@@ -104,17 +107,17 @@ final class RunningFault implements FaultInProgress {
 
     @Override
     public void inject() throws Exception {
-        requireUntouched(sight(), notes);
+        requireUntouched(sight(), recorder);
         announce();
-        if (isUpgrade()) {
-            notes.record(new ReleaseEvent.UpgradeBegan(time.nanos()));
+        if (preparedFault instanceof PreparedUpgrade) {
+            recorder.record(new ReleaseEvent.UpgradeBegan(time.nanos()));
         }
-        notes.record(new Entry.Injecting(time.nanos(), preparedFault.planned()));
+        recorder.record(new Entry.Injecting(time.nanos(), preparedFault.planned()));
         var limit = injectionLimit();
         try {
             time.within(limit, () -> {
                 preparedFault.inject(
-                        time, next -> notes.record(new RunEvent.ActedAgain(time.nanos(), Optional.of(next))));
+                        time, next -> recorder.record(new RunEvent.ActedAgain(time.nanos(), Optional.of(next))));
                 return null;
             });
         } catch (StuckFault refused) {
@@ -127,39 +130,24 @@ final class RunningFault implements FaultInProgress {
             injectionHangs = true;
             throw leftBehind;
         }
-        notes.record(new Entry.InjectionDone(time.nanos()));
+        recorder.record(new Entry.InjectionDone(time.nanos()));
     }
 
-    private Duration injectionLimit() {
+    Duration injectionLimit() {
         return experiment.timeout().plus(experiment.fault().injectionTime(testbed));
     }
 
-    boolean isUpgrade() {
-        return preparedFault instanceof PreparedUpgrade;
-    }
-
-    /** Deploys the earlier version again, if the fault is an upgrade that is not meant to stay. */
-    void rollBack() throws Exception {
-        if (!(preparedFault instanceof PreparedUpgrade upgrade)
-                || experiment.hold().kind() == Hold.Kind.ONE_SHOT) {
-            return;
-        }
-        notes.record(new ReleaseEvent.RollbackBegan(time.nanos()));
-        try {
-            time.within(injectionLimit(), () -> {
-                upgrade.rollBack(time);
-                return null;
-            });
-        } catch (StuckFault refused) {
-            stuck(refused.getMessage());
-        }
-        notes.record(new Entry.Healed(time.nanos()));
+    /** The course of the prepared fault. */
+    FaultCourse course(CheckWatch steadiness, EarlyVerdict early, List<Observer.Watch> watches) {
+        return preparedFault instanceof PreparedUpgrade upgrade
+                ? new UpgradeCourse(upgrade, experiment, this, steadiness, early, watches, recorder, time)
+                : FaultCourse.DAMAGE;
     }
 
     /** Records that the stack does not let the fault complete. */
     void stuck(String what) {
         stuck = true;
-        notes.record(new RunEvent.FaultStuck(time.nanos(), what));
+        recorder.record(new RunEvent.FaultStuck(time.nanos(), what));
     }
 
     boolean stuck() {
@@ -204,8 +192,8 @@ final class RunningFault implements FaultInProgress {
     /** Polls the witness; empty if it fails or times out. */
     Optional<Observation> sight() throws InterruptedException {
         sightedAt = time.nanos();
-        var observation = notes.attempt("witness", AttemptRecorder.LOOK, preparedFault.witness()::look);
-        observation.ifPresent(seen -> notes.record(new Entry.Sighted(sightedAt, time.nanos(), seen)));
+        var observation = recorder.attempt("witness", AttemptRecorder.LOOK, preparedFault.witness()::look);
+        observation.ifPresent(seen -> recorder.record(new Entry.Sighted(sightedAt, time.nanos(), seen)));
         return observation;
     }
 
@@ -221,7 +209,7 @@ final class RunningFault implements FaultInProgress {
      * @throws InconclusiveException when it is not in place any more
      */
     boolean keepUp() throws InterruptedException, InconclusiveException {
-        injectionHangs |= !notes.tryTo("fault", AttemptRecorder.LOOK, preparedFault::reapply);
+        injectionHangs |= !recorder.tryTo("fault", AttemptRecorder.LOOK, preparedFault::reapply);
         var observation = sight();
         if (observation.isPresent() && !observation.get().seen().stayed()) {
             throw new InconclusiveException(
@@ -255,7 +243,7 @@ final class RunningFault implements FaultInProgress {
         }
         healLeftovers();
         rollbackPending = false;
-        notes.record(new Entry.Healed(time.nanos()));
+        recorder.record(new Entry.Healed(time.nanos()));
         if (injectionHangs) {
             announce(); // The hung injection may still take effect, so the next run or the watcher rolls back again.
         }

@@ -27,13 +27,9 @@ import aeterna.chaos.process.Programs;
 import aeterna.chaos.session.testbed.ImageOutlook;
 import aeterna.chaos.session.testbed.Leftovers;
 import aeterna.chaos.session.testbed.LocalTestbeds;
-import aeterna.chaos.session.testbed.MetricsAddOn;
-import aeterna.chaos.session.testbed.PolicySelfTest;
-import aeterna.chaos.session.testbed.StorageAddOn;
 import aeterna.chaos.session.testbed.WatcherProcess;
 import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.wiring.RunRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -81,15 +77,6 @@ public class Harness {
         planContext = new PlanContext(home, testbeds.images(), mode, programs);
     }
 
-    public static Harness of(RunRequest request, Programs programs, Map<String, String> environment) {
-        return new Harness(
-                request.home(),
-                request.testbed().name(),
-                request.trials().dryRun() ? ImageMode.NO_PULL : request.images(),
-                programs,
-                environment);
-    }
-
     public StackPlan plan(StackRequest stack) {
         return plan(stack, home);
     }
@@ -106,6 +93,10 @@ public class Harness {
     /** The plan of a custom stack, or of the built-in stack with those flavours if there is none. */
     public StackPlan plan(FlavourChoice flavours, Optional<CustomRequest> own) {
         return Stacks.plan(planContext, flavours, own, Optional.empty());
+    }
+
+    public Path home() {
+        return home;
     }
 
     public Programs programs() {
@@ -128,15 +119,15 @@ public class Harness {
      * @param stack empty for the cluster alone
      * @param building shows the build of the image that measures; empty for a dry run
      */
-    void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
+    public void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
         // A missing bind address must be reported before any image is built.
         EngineAddress.of(programs, environment).published();
         stack.ifPresent(one -> plan(one).requireSchedulable(one.profile().without(Set.of()), wanted.topology()));
         headroom(building).require(wanted.topology().nodes().size(), stack.isPresent());
     }
 
-    /** @param building shows the build of the image that measures; empty for a dry run */
-    Headroom headroom(Optional<Progress> building) {
+    /** Docker's free memory and disk. {@code building} shows the build of the image that measures, and is empty for a dry run. */
+    public Headroom headroom(Optional<Progress> building) {
         return new Headroom(
                 engineProbe(), building.map(progress -> () -> ensureImages(List.of(EngineProbe.RECIPE), progress)));
     }
@@ -173,7 +164,7 @@ public class Harness {
         }
     }
 
-    EngineProbe engineProbe() {
+    public EngineProbe engineProbe() {
         return new EngineProbe(programs, testbeds.images().recipes());
     }
 
@@ -182,31 +173,13 @@ public class Harness {
         return testbeds.expectedCapabilities(provider(Progress.none()).inherit(request));
     }
 
-    PolicySelfTest policies() {
-        return testbeds.policies();
-    }
-
-    StorageAddOn storage() {
-        return testbeds.storage();
-    }
-
-    /** See {@link LocalTestbeds#ensureImagesAfter}. */
-    void ensureImagesAfter(Runnable stackImages, String provider, Set<AddOn> addOns, Progress progress) {
-        testbeds.ensureImagesAfter(stackImages, provider, addOns, progress);
-    }
-
-    public MetricsAddOn metrics() {
-        return testbeds.metrics();
+    public LocalTestbeds testbeds() {
+        return testbeds;
     }
 
     /** The host on which a testbed publishes its ports. */
-    String ports() {
+    public String ports() {
         return EngineAddress.of(programs, environment).host();
-    }
-
-    /** Builds or pulls the images of a provider's testbeds, and its program if it has one. Returns the images by name. */
-    public Map<String, Image> ensureImages(String provider, Progress progress) {
-        return testbeds.ensureImages(provider, progress);
     }
 
     /** Those of the references that Docker has, with their ids. */
@@ -228,7 +201,7 @@ public class Harness {
      *
      * @param stack empty for the cluster alone
      */
-    ImageOutlook imageOutlook(String provider, Optional<StackRequest> stack) {
+    public ImageOutlook imageOutlook(String provider, Optional<StackRequest> stack) {
         return testbeds.imageOutlook(
                 provider,
                 stack.map(one -> plan(one).addOns(one.profile())).orElse(AddOn.ALL),

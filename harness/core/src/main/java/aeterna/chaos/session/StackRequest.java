@@ -61,7 +61,7 @@ public record StackRequest(
         return own.flatMap(CustomRequest::existingCluster);
     }
 
-    List<ImageBuild> builds() {
+    public List<ImageBuild> builds() {
         return own.map(custom -> custom.file().build().builds()).orElse(List.of());
     }
 

@@ -4,14 +4,11 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Progress;
 import aeterna.chaos.run.StopConditions;
-import aeterna.chaos.session.parts.GracefulEnd;
 import aeterna.chaos.session.testbed.TestbedRepair;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.verdict.trial.TrialAttempts;
-import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.workload.RunLedger;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,11 +16,8 @@ import java.util.function.Consumer;
 
 /** The testbed and the stack of a session. It deploys the stack, repairs both between scenarios, and owns the journal and its watcher. */
 public final class StackUnderTest implements StackVersions.VersionInstaller, AutoCloseable {
-    private final RunRequest request;
-    private final Timekeeper time;
-    private final Progress progress;
-    private final Consumer<String> output;
     private final TestbedSetup setup;
+    private final boolean dryRun;
     private final Watcher watcher;
     private final Journal journal;
     private final TestbedRepair repair;
@@ -32,42 +26,35 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
     private ComponentStack stack;
     private Problem lost;
 
-    /** Validates the stack. Nothing is created before {@link #deploy}. */
-    public StackUnderTest(
-            RunRequest request, Harness harness, Timekeeper time, Progress progress, Consumer<String> output) {
-        this.request = request;
-        this.time = time;
-        this.progress = progress;
-
-        setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, output);
+    /** A dry run only finds the testbed and the stack. */
+    public StackUnderTest(Harness harness, TestbedSetup setup, boolean dryRun, Timekeeper time) {
+        this.setup = setup;
+        this.dryRun = dryRun;
         Optional.ofNullable(Long.getLong("chaos.launched"))
                 .map(Instant::ofEpochSecond)
                 .ifPresent(setup.times()::launchedAt);
-        this.output = line -> output.accept(setup.mask().of(line));
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);
-        repair = new TestbedRepair(setup, harness.leftovers(journal), time, this.output);
+        repair = new TestbedRepair(setup, harness.leftovers(journal), time, setup::tell);
     }
 
-    /** Finds or creates the testbed, and deploys the stack. A dry run only finds them. */
-    public void deploy() {
-        var dryRun = request.trials().dryRun();
-        var existing = request.stack().existingCluster();
+    @Override
+    public void begin(Optional<ResolvedVersion> version, Consumer<Testbed> clearing) {
+        version.ifPresent(setup::select);
+        var existing = setup.wanted().existingCluster();
         if (!dryRun && existing.isPresent()) {
             new StopConditions(existing.get().stopUnless()).require();
         } else if (!dryRun) {
             // Only a testbed runs its clients and servers on this machine.
-            setup.host().objection().ifPresent(output);
+            setup.host().objection().ifPresent(setup::tell);
         }
-        var testbed = dryRun ? setup.find() : setup.up(true);
+        var testbed = dryRun ? setup.find() : setup.up(true, clearing);
         existing.ifPresent(cluster -> stopConditions = cluster.stopConditions(testbed));
         if (testbed.disposable()) {
             // Faults in an existing cluster end by themselves, so they need no watcher.
             watcher.start();
         }
-        stack = dryRun
-                ? setup.stack(request.stack().profile())
-                : setup.deploy(steady -> setup.plan().requireKnownIssues(steady, progress, time, line -> {}));
+        stack = dryRun ? setup.stack(setup.wanted().profile()) : setup.deployChecked();
     }
 
     /**
@@ -92,22 +79,21 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
     }
 
     /** Prepares the stack for an experiment that has run before. */
-    void prepareRepeat(TrialAttempts trial) {
+    public void prepareRepeat(TrialAttempts trial) {
         repair.prepareRepeat(stack, trial, ledger);
     }
 
-    /** Removes the stack with its data, and deploys it again. A signal interrupts this. */
-    public void reinstall(GracefulEnd end) {
+    /** Removes the stack with its data, and deploys it again. */
+    public void reinstall() {
         ledger.clear();
-        stack = end.interruptibly(() -> setup.reinstall(stack));
+        stack = setup.reinstall(stack);
     }
 
     @Override
-    public ComponentStack install(ResolvedVersion version) {
+    public void install(ResolvedVersion version) {
         setup.select(version);
         ledger.clear();
         stack = setup.deployOn(setup.testbed());
-        return stack;
     }
 
     @Override
@@ -137,7 +123,7 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
         return journal;
     }
 
-    StopConditions stopConditions() {
+    public StopConditions stopConditions() {
         return stopConditions;
     }
 
@@ -145,7 +131,7 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
     @Override
     public void close() {
         if (stack != null) {
-            stack.removeTestData().forEach(output);
+            stack.removeTestData().forEach(setup::tell);
             stack.closeClients();
         }
         watcher.close();

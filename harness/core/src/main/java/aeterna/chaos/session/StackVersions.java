@@ -9,17 +9,17 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.session.parts.GracefulEnd;
-import aeterna.chaos.session.parts.VersionRemoval;
-import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.trials.StackVersion;
+import aeterna.chaos.trials.WantedStack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import org.apache.commons.lang3.ObjectUtils;
 
 /**
  * Switches the testbed between the release, the reference of {@code --against}, and the release with a fix of {@code --try-fix}.
@@ -29,24 +29,25 @@ public final class StackVersions {
     /** The limit of deleting a namespace. */
     private static final Duration REMOVAL = Duration.ofMinutes(2);
 
+    private static final Duration LEAST_PATIENCE = Duration.ofSeconds(90);
+
     private final VersionInstaller installer;
+    private final Optional<ComparedVersions> compared;
     private final GracefulEnd end;
     private final Timekeeper time;
     private final Progress progress;
     private final Consumer<String> warn;
     private ResolvedVersion release;
-    private ResolvedVersion reference;
-    private UnaryOperator<Problem> blameReference;
+    private Optional<ResolvedVersion> patched = Optional.empty();
+    private List<String> refusals = List.of();
     private StackVersion deployed = StackVersion.RELEASE;
-
-    /** Empty unless a patched stack is deployed and steady. */
-    private List<ObjectPatch> patches = List.of();
 
     /** Present from the first patch until the release is restored. */
     private Optional<Journal.JournalLine.Announced> rollback = Optional.empty();
 
     /** The testbed on which the versions take turns. */
     interface VersionInstaller {
+        /** Null before the first installation. */
         Testbed testbed();
 
         Journal journal();
@@ -57,17 +58,36 @@ public final class StackVersions {
         /** Returns the reason if the testbed is lost. */
         Optional<Problem> repair(boolean justDeployed);
 
+        /** Finds or creates the testbed, clears it, and installs that version, or else the release. */
+        void begin(Optional<ResolvedVersion> version, Consumer<Testbed> clearing);
+
         /** Returns when that version is steady. */
-        ComponentStack install(ResolvedVersion version);
+        void install(ResolvedVersion version);
     }
 
+    /**
+     * A release and its reference.
+     *
+     * @param blame attributes a problem to the reference
+     * @param beforeUpgrade runs while the testbed has no stack, if the reference is installed for an upgrade
+     */
+    public record ComparedVersions(
+            ResolvedVersion release, ResolvedVersion reference, UnaryOperator<Problem> blame, Runnable beforeUpgrade) {}
+
     public StackVersions(
-            VersionInstaller installer, GracefulEnd end, Timekeeper time, Progress progress, Consumer<String> warn) {
+            VersionInstaller installer,
+            Optional<ComparedVersions> compared,
+            GracefulEnd end,
+            Timekeeper time,
+            Progress progress,
+            Consumer<String> warn) {
         this.installer = installer;
+        this.compared = compared;
         this.end = end;
         this.time = time;
         this.progress = progress;
         this.warn = warn;
+        release = compared.map(ComparedVersions::release).orElse(null);
     }
 
     /** Resolved at its first use, because the images of a partial stack depend on what the testbed already runs. */
@@ -78,93 +98,89 @@ public final class StackVersions {
         return release;
     }
 
-    /** Sets both versions, and how a problem is attributed to the reference. */
-    public void compare(ResolvedVersion ofRelease, ResolvedVersion version, UnaryOperator<Problem> blame) {
-        release = ofRelease;
-        reference = version;
-        blameReference = blame;
+    /** That version, with the fix that is being tried. */
+    public ResolvedVersion measured(StackVersion version) {
+        return version == StackVersion.RELEASE
+                ? patched.orElseGet(this::release)
+                : compared.orElseThrow().reference();
     }
 
-    ResolvedVersion reference() {
-        return reference;
-    }
-
-    /** Makes the first deployment that of the reference. */
-    void beginWithReference(TestbedSetup setup, Runnable firstDeployment) {
-        deployed = StackVersion.REFERENCE;
-        setup.select(reference);
-        try {
-            firstDeployment.run();
-        } catch (Problem unsteady) {
-            throw setup.testbed() == null ? unsteady : blameReference.apply(unsteady);
-        }
-    }
-
-    StackVersion deployed() {
+    public StackVersion deployed() {
         return deployed;
     }
 
-    /** Removes both the release and the reference. */
-    public void removeBoth(Testbed testbed) {
-        var one = release.removal();
-        var other = reference.removal();
-        if (one.namespace().equals(other.namespace())) {
-            var outside = Stream.concat(one.outside().stream(), other.outside().stream());
-            new VersionRemoval(one.namespace(), outside.toList()).from(testbed, time, progress);
-        } else {
-            one.from(testbed, time, progress);
-            other.from(testbed, time, progress);
-        }
-        one.requireNoneLeftFor(other, testbed);
-        other.requireNoneLeftFor(one, testbed);
+    /** Why the API server refused the last fix as an update of the objects before it. */
+    public List<String> refusals() {
+        return refusals;
     }
 
-    /** Replaces the release by the reference, or the reverse. */
-    void deploy(StackVersion version) {
-        deploy(version, () -> {});
-    }
-
-    /** @param between runs while the testbed has no stack */
-    void deploy(StackVersion version, Runnable between) {
-        deployed = version;
-        patches = List.of();
-        repairNodes();
-        end.interruptibly(() -> {
-            removeBoth(installer.testbed());
-            between.run();
-            try {
-                return installer.install(version == StackVersion.RELEASE ? release : reference);
-            } catch (Problem unsteady) {
-                throw version == StackVersion.RELEASE ? unsteady : blameReference.apply(unsteady);
+    /**
+     * Returns when that stack is steady. A fix is installed even if only an upgrade needs it, to show that it starts at all.
+     *
+     * @param deploying the time that the release's deployments have taken
+     */
+    public void install(WantedStack wanted, Supplier<Duration> deploying) {
+        patched = Optional.empty();
+        if (!wanted.patches().isEmpty()) {
+            installPatched(wanted.patches(), deploying.get());
+            if (wanted.version() == StackVersion.RELEASE) {
+                return;
             }
+        }
+        deployed = wanted.version();
+        Consumer<Testbed> clearing = testbed -> compared.ifPresent(both -> {
+            removeBoth(testbed);
+            if (wanted.isNew()) {
+                both.beforeUpgrade().run();
+            }
+        });
+        if (installer.testbed() == null) {
+            blaming(() -> installer.begin(compared.map(both -> measured(deployed)), clearing));
+            return;
+        }
+        repairNodes();
+        end.runInterruptibly(() -> {
+            clearing.accept(installer.testbed());
+            blaming(() -> installer.install(measured(deployed)));
         });
     }
 
-    /** Returns when the release is steady with these patches, and with no others. */
-    void deployPatched(List<ObjectPatch> wanted, Duration steadyWithin) {
-        if (wanted.equals(patches)) {
-            repair(false);
-            return;
+    private void blaming(Runnable install) {
+        try {
+            install.run();
+        } catch (Problem unsteady) {
+            throw deployed == StackVersion.RELEASE || installer.testbed() == null
+                    ? unsteady
+                    : compared.orElseThrow().blame().apply(unsteady);
         }
-        var patched = release().patched(wanted, steadyWithin);
+    }
+
+    private void removeBoth(Testbed testbed) {
+        release.removal().togetherWith(compared.orElseThrow().reference().removal(), testbed, time, progress);
+    }
+
+    /** A stack that takes much longer to start with a patch than without it will not start. */
+    private void installPatched(List<ObjectPatch> patches, Duration deploying) {
+        var request = release().request();
+        var usual = ObjectUtils.max(
+                LEAST_PATIENCE,
+                deploying.multipliedBy(2),
+                request.own().orElseThrow().file().promises().redundancyTime());
+        var version = release.patched(patches, ObjectUtils.min(usual, request.steadyWithin()));
         var testbed = installer.testbed();
+        refusals = version.refusedAsUpdateOf(release, testbed.cluster());
         progress.report("Deploying the stack with a fix");
         repairNodes();
         if (rollback.isEmpty()) {
             end.refuseWhenEnding();
-            end.allowCleanUp(REMOVAL.plus(release.request().steadyWithin()));
+            end.allowCleanUp(REMOVAL.plus(request.steadyWithin()));
+            var undo = List.<Undo>of(new Undo.RemovePatchedStack(release.plan().namespace()));
             rollback = Optional.of(installer
                     .journal()
-                    .announceLasting(
-                            testbed.name(),
-                            "the stack with the fix of --try-fix, by removing it",
-                            List.of(new Undo.RemovePatchedStack(release.plan().namespace()))));
+                    .announceLasting(testbed.name(), "the stack with the fix of --try-fix, by removing it", undo));
         }
-        patches = List.of();
-        deployed = StackVersion.RELEASE;
-        end.interruptibly(() -> replaceBy(patched));
-        patches = wanted;
-        repair(true);
+        patched = Optional.of(version);
+        end.runInterruptibly(() -> replaceBy(version));
     }
 
     /** Replaces a patched stack, if there is one, by the release. No signal interrupts this. A failure leaves the journal open. */
@@ -174,8 +190,6 @@ public final class StackVersions {
         }
         var entry = rollback.get();
         rollback = Optional.empty();
-        patches = List.of();
-        deployed = StackVersion.RELEASE;
         progress.report("Restoring the stack without the fix");
         try {
             replaceBy(release);
@@ -197,9 +211,10 @@ public final class StackVersions {
         }
     }
 
-    private ComponentStack replaceBy(ResolvedVersion version) {
+    private void replaceBy(ResolvedVersion version) {
+        deployed = StackVersion.RELEASE;
         installer.selected().removal().from(installer.testbed(), time, progress);
-        return installer.install(version);
+        installer.install(version);
     }
 
     /** The old stack need not be steady to be deleted, but its nodes must respond. */
@@ -211,13 +226,9 @@ public final class StackVersions {
             ready = false;
         }
         if (!ready) {
-            repair(false);
+            end.interruptibly(() -> installer.repair(false)).ifPresent(lost -> {
+                throw lost;
+            });
         }
-    }
-
-    private void repair(boolean justDeployed) {
-        end.interruptibly(() -> installer.repair(justDeployed)).ifPresent(lost -> {
-            throw lost;
-        });
     }
 }

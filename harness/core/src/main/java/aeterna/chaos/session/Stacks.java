@@ -70,7 +70,7 @@ public final class Stacks {
     }
 
     /** The texts of the requirements that a scenario lists by number. */
-    static List<String> requirementTexts(String... numbers) {
+    public static List<String> requirementTexts(String... numbers) {
         return numbers.length == 0
                 ? List.of()
                 : builtIn()

@@ -73,8 +73,11 @@ public final class TestbedDefaults {
      */
     public static TestbedRequest request(
             Path home, Profile profile, String name, String topology, String timers, Consumer<String> tell) {
-        Stacks.builtIn().ifPresent(stack -> stack.validate(profile));
-        return request(home, stated(profile), name, topology, timers, tell);
+        var options = RunOptions.none()
+                .with(RunOption.NAME, name)
+                .with(RunOption.TOPOLOGY, topology)
+                .with(RunOption.TIMERS, timers);
+        return request(home, profile, options, tell);
     }
 
     /** A verdict must not depend on the timers that an earlier command chose, so every stack counts as stating its own. */
@@ -85,14 +88,18 @@ public final class TestbedDefaults {
     }
 
     private static TestbedRequest request(
-            Path home, Map<String, String> wanted, String name, String topology, String timers, Consumer<String> tell) {
+            Path home, Profile profile, Map<String, String> wanted, RunOptions options, Consumer<String> tell) {
+        Stacks.builtIn().ifPresent(stack -> stack.validate(profile));
+        var topology = options.text(RunOption.TOPOLOGY);
+        var timers = options.text(RunOption.TIMERS);
+        var provider = options.text(RunOption.PROVIDER);
         var folder = home.resolve("kind-config");
         var read = new TopologyFile(folder)
                 .look(topology.isEmpty() ? wanted.getOrDefault("topology", TOPOLOGY) : topology);
         read.remarks()
                 .forEach(remark -> tell.accept("topology " + read.topology().name() + ": " + remark));
-        return new TestbedRequest(
-                name,
+        var request = new TestbedRequest(
+                options.text(RunOption.NAME),
                 published(read.topology()),
                 new NodeTimersFile(folder.resolve("node-timers.yaml"))
                         .read(timers.isEmpty() ? wanted.getOrDefault("timers", TIMERS) : timers),
@@ -101,6 +108,7 @@ public final class TestbedDefaults {
                         origin(topology, wanted.containsKey("topology")),
                         origin(timers, wanted.containsKey("timers")),
                         TestbedRequest.SettingOrigin.DEFAULT));
+        return provider.isEmpty() || provider.equals(AUTO) ? request : request.by(provider(provider));
     }
 
     private static TestbedRequest.SettingOrigin origin(String option, boolean stated) {
@@ -118,19 +126,5 @@ public final class TestbedDefaults {
     /** The testbed that the options select, if no stack is to be deployed. It keeps the node timers of a running testbed. */
     public static TestbedRequest bare(Path home, Profile profile, RunOptions options, Consumer<String> say) {
         return request(home, profile, Map.of(), options, say);
-    }
-
-    private static TestbedRequest request(
-            Path home, Profile profile, Map<String, String> wanted, RunOptions options, Consumer<String> say) {
-        Stacks.builtIn().ifPresent(stack -> stack.validate(profile));
-        var request = request(
-                home,
-                wanted,
-                options.text(RunOption.NAME),
-                options.text(RunOption.TOPOLOGY),
-                options.text(RunOption.TIMERS),
-                say);
-        var provider = options.text(RunOption.PROVIDER);
-        return provider.isEmpty() || provider.equals(AUTO) ? request : request.by(provider(provider));
     }
 }

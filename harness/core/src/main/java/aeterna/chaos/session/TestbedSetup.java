@@ -67,7 +67,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private TestbedRequest request;
     private StackRequest wanted;
     private StackPlan plan;
-    private Consumer<Testbed> clearing = any -> {};
+
     private CreatedResources created;
     private Map<String, Image> images;
     private Provider.Reservation reservation;
@@ -83,19 +83,9 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             Timekeeper clock,
             Progress progress,
             Consumer<String> tell) {
-        this(harness, harness.provider(wanted, progress), request, wanted, clock, progress, tell);
-    }
 
-    TestbedSetup(
-            Harness harness,
-            Provider provider,
-            TestbedRequest request,
-            StackRequest wanted,
-            Timekeeper clock,
-            Progress progress,
-            Consumer<String> tell) {
         this.harness = harness;
-        this.provider = provider;
+        provider = harness.provider(wanted, progress);
         this.request = request;
         this.wanted = wanted;
         egress = wanted.own().map(own -> own.file().egress()).orElse(List.of());
@@ -113,6 +103,11 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
      * @param withStack whether to prepare the stack's images too, and to check that this machine has room for the stack
      */
     public Testbed up(boolean withStack) {
+        return up(withStack, found -> {});
+    }
+
+    /** @param clearing removes stacks from the testbed before this looks at what is deployed there */
+    Testbed up(boolean withStack, Consumer<Testbed> clearing) {
         request = provider.inherit(request);
         created = CreatedResources.look(provider, request.name(), wanted.keep());
         if (created.testbedIsOurs()) {
@@ -122,11 +117,12 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         // partial stack depend on what is deployed already.
         times.begin(Activity.IMAGES);
         if (created.testbedIsOurs()) {
-            harness.ensureImagesAfter(
-                    withStack ? this::images : () -> {},
-                    request.provider(),
-                    withStack ? plan.addOns(wanted.profile()) : AddOn.ALL,
-                    progress);
+            harness.testbeds()
+                    .ensureImagesAfter(
+                            withStack ? this::images : () -> {},
+                            request.provider(),
+                            withStack ? plan.addOns(wanted.profile()) : AddOn.ALL,
+                            progress);
         } else if (withStack && wanted.profile().leftOut().isEmpty()) {
             images();
         }
@@ -168,10 +164,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     /** @param loadImages runs while metrics-server starts */
     private void ensureOn(Testbed target, Set<AddOn> addOns, Runnable loadImages) {
         if (addOns.contains(AddOn.STORAGE)) {
-            harness.storage().ensureOn(target, progress, clock);
+            harness.testbeds().storage().ensureOn(target, progress, clock);
         }
         if (addOns.contains(AddOn.METRICS)) {
-            harness.metrics().ensureOn(target, progress, clock, loadImages);
+            harness.testbeds().metrics().ensureOn(target, progress, clock, loadImages);
         } else {
             loadImages.run();
         }
@@ -200,9 +196,12 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         harness.headroom(Optional.of(progress)).warnings(footprint).forEach(tell);
     }
 
-    /** Sets what {@link #up} removes from the testbed before it looks at what is deployed there. */
-    public void clearWith(Consumer<Testbed> removal) {
-        clearing = removal;
+    void tell(String line) {
+        tell.accept(line);
+    }
+
+    StackRequest wanted() {
+        return wanted;
     }
 
     /** Makes later deployments use another version of the stack. */
@@ -213,7 +212,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         imageIds.clear();
     }
 
-    ResolvedVersion selected() {
+    public ResolvedVersion selected() {
         return new ResolvedVersion(wanted, plan, images());
     }
 
@@ -254,6 +253,11 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         }
     }
 
+    /** The same, unless its findings differ from its known issues. */
+    ComponentStack deployChecked() {
+        return deploy(steady -> plan.requireKnownIssues(steady, progress, clock, line -> {}));
+    }
+
     /** Deploys the stack on another testbed, and returns it once it is steady. */
     public ComponentStack deployOn(Testbed other) {
         secrets.follow(
@@ -276,16 +280,16 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         // A command or an operator may have created a policy that no manifest has.
         var policies = Stream.concat(
                 selected().contents().objects().stream(), other.cluster().networkPolicies(plan.namespace()).stream());
-        harness.policies().requireFor(policies.toList(), other, progress, clock);
+        harness.testbeds().policies().requireFor(policies.toList(), other, progress, clock);
         images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.build()));
         imageIds.putAll(onNodes.afterDeployment());
         return stack;
     }
 
     /** Loads the images and add-ons of a version that will be deployed over another one. No stack may be deployed yet. */
-    void provide(ResolvedVersion version, Collection<Image> further) {
+    public void provide(ResolvedVersion version, Collection<Image> further) {
         secrets.add(version.contents().objects());
-        harness.policies().requireFor(version.contents().objects(), testbed, progress, clock);
+        harness.testbeds().policies().requireFor(version.contents().objects(), testbed, progress, clock);
         var use = version.plan().imageUse(version.images());
         var all = Stream.concat(use.inPods().stream(), further.stream()).toList();
         var onNodes = new TestbedImages(testbed, version.plan().namespace(), clock, progress);
@@ -304,12 +308,12 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     }
 
     /** The conditions of the verdicts about a deployed stack. */
-    ExperimentConditions conditions(ComponentStack stack) {
+    public ExperimentConditions conditions(ComponentStack stack) {
         return conditions(wanted, plan, imageIds, stack);
     }
 
     /** The same for a version that is about to be deployed over the current one. */
-    ExperimentConditions conditions(ResolvedVersion version, ComponentStack stack) {
+    public ExperimentConditions conditions(ResolvedVersion version, ComponentStack stack) {
         var ids = new TreeMap<String, String>();
         // Only a running pod shows which build a node has pulled.
         version.images().values().stream()
@@ -422,9 +426,9 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     }
 
     /** Prepares for the objects that an experiment applies: masks their credentials, and tests that their policies are enforced. */
-    void prepareChangeOf(String experiment) {
+    public void prepareChangeOf(String experiment) {
         secrets.add(plan.appliedBy(experiment));
-        harness.policies().requireFor(plan.appliedBy(experiment), testbed, progress, clock);
+        harness.testbeds().policies().requireFor(plan.appliedBy(experiment), testbed, progress, clock);
     }
 
     /** Where the time outside experiments went. */

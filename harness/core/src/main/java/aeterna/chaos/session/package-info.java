@@ -1,4 +1,4 @@
-/** The entry points for {@code cli}, {@code junit} and other programs: requests, the harness, and the session that runs a request. */
+/** The session on a testbed: it finds or creates the testbed, and installs and repairs the versions of the stack. */
 @API(status = INTERNAL)
 package aeterna.chaos.session;
 

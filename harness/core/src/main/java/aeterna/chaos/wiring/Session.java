@@ -5,89 +5,126 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
 import aeterna.chaos.console.MaskedProgress;
-import aeterna.chaos.model.Activity;
-import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.process.Programs;
+import aeterna.chaos.release.ReferenceStack;
+import aeterna.chaos.release.UpgradeDecision;
+import aeterna.chaos.release.UpgradeScenarios;
+import aeterna.chaos.release.VersionDifference;
 import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.report.FixTrial;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RoundsFile;
+import aeterna.chaos.report.RoundsFile.UpgradeState;
 import aeterna.chaos.report.RunDirectory;
-import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.report.output.ConsoleResults;
-import aeterna.chaos.rounds.Rounds;
-import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.Runner;
-import aeterna.chaos.session.FixTrials;
 import aeterna.chaos.session.Harness;
-import aeterna.chaos.session.PatchedStack;
-import aeterna.chaos.session.ReferenceStack;
-import aeterna.chaos.session.RunGate;
-import aeterna.chaos.session.RunRecord;
-import aeterna.chaos.session.RunReporter;
-import aeterna.chaos.session.RunResult;
-import aeterna.chaos.session.ScenarioRuns;
-import aeterna.chaos.session.SessionStage;
-import aeterna.chaos.session.ShardProgress;
 import aeterna.chaos.session.StackUnderTest;
 import aeterna.chaos.session.StackVersions;
 import aeterna.chaos.session.Stacks;
-import aeterna.chaos.session.UpgradeRun;
+import aeterna.chaos.session.TestbedSetup;
 import aeterna.chaos.session.parts.GracefulEnd;
-import aeterna.chaos.session.parts.RunProgress;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.trials.FixTrials;
+import aeterna.chaos.trials.PlannedTrial;
+import aeterna.chaos.trials.RepeatedTrials;
+import aeterna.chaos.trials.Rounds;
+import aeterna.chaos.trials.Scenario;
+import aeterna.chaos.trials.StackVersion;
+import aeterna.chaos.trials.TrialLog;
+import aeterna.chaos.trials.TrialLoop;
+import aeterna.chaos.trials.TrialOutcome;
+import aeterna.chaos.trials.UpgradeTrials;
+import aeterna.chaos.trials.WantedStack;
 import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.workload.RunLedger;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import org.apache.commons.lang3.function.FailableRunnable;
+import java.util.function.Consumer;
 
 /** One run. It gives each scenario a steady stack and a runner, and writes one history and one report for all of them. */
 public final class Session {
-    private final Timekeeper time;
-    private final long began;
-    private final FixTrials fixes = new FixTrials();
     private final RunRequest request;
     private final Console console;
+    private final Timekeeper time;
     private final Progress progress;
     private final ConsoleResults results;
+    private final RunProgress runProgress;
     private final GracefulEnd end;
     private final StackUnderTest tested;
-    private final StackVersions versions;
-    private final Optional<ReferenceStack> reference;
     private final RunReporter reporter;
     private final RunRecord record;
     private final ShardProgress shard;
-    private final ScenarioRuns runs;
-    private final UpgradeRun upgrade;
+    private final Optional<ReferenceStack> reference;
+    private final StackVersions versions;
+    private final TestbedStage stage;
+    private final TrialLoop loop;
+    private final Optional<UpgradeTrials> upgrade;
+    private final Map<String, Scenario> scenarios = new HashMap<>();
+    private String current = "";
 
-    /** Reads the input files, so that a mistake is reported before anything is created. */
-    private Session(RunRequest request, Harness harness, Console console, Timekeeper time) {
-        this.time = time;
-        began = time.nanos();
+    /** Finds or creates the testbed, and deploys the stack on it. */
+    public static Session open(RunRequest request, Programs programs, Map<String, String> environment) {
+        return open(
+                request,
+                Set.of(),
+                request.harness(programs, environment),
+                Console.ofSystem(request.commandOptions()),
+                Timekeeper.system());
+    }
+
+    /**
+     * The same with other surroundings.
+     *
+     * @param selected the names of the Java scenarios
+     */
+    public static Session open(
+            RunRequest request, Set<String> selected, Harness harness, Console console, Timekeeper time) {
+        var opened = new ArrayDeque<Runnable>();
+        try {
+            return new Session(request, selected, harness, console, time, opened::push);
+        } catch (RuntimeException failed) {
+            opened.forEach(Runnable::run);
+            throw failed;
+        }
+    }
+
+    /** Reads the input files and builds the images first, so that a mistake is reported before a testbed is created. */
+    private Session(
+            RunRequest request,
+            Set<String> selected,
+            Harness harness,
+            Console console,
+            Timekeeper time,
+            Consumer<Runnable> ifFailed) {
         this.request = request;
-        var trials = request.trials();
         this.console = console;
+        this.time = time;
+        var began = time.nanos();
+        var trials = request.trials();
         // A dry run prints only the targets, and the command does that.
         progress = trials.dryRun() ? Progress.none() : new ConsoleProgress(console, time);
         end = new GracefulEnd(console.err());
-        tested = new StackUnderTest(request, harness, time, progress, console.out()::println);
-        versions = new StackVersions(tested, end, time, progress, console::warn);
+        var setup =
+                new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
+        tested = new StackUnderTest(harness, setup, trials.dryRun(), time);
+        ifFailed.accept(tested::close);
         reporter = new RunReporter(request.home());
         record = new RunRecord(request, tested, time);
         shard = new ShardProgress(request, folder(), console.out()::println);
@@ -96,152 +133,192 @@ public final class Session {
             results.expectFixes();
         }
         // The number of trials of a sequential test is unknown.
-        var runProgress = new RunProgress(
-                new MaskedProgress(progress, tested.setup().mask()),
+        var number = trials.budget().isPresent() ? 0 : trials.number();
+        runProgress = new RunProgress(
+                new MaskedProgress(progress, setup.mask()),
                 results,
                 time,
                 request.planned(),
-                trials.budget().isPresent() ? 0 : trials.number(),
+                number,
                 request.report().verbose());
-        runs = new ScenarioRuns(request, tested, versions, record, runProgress, end, console, time);
-        upgrade = new UpgradeRun(request, tested, versions, record, runs, console, () -> time.since(began), time);
         RememberedKeys.install();
-        reference = trials.against().map(any -> ReferenceStack.read(request, plan(), harness));
-    }
 
-    /** Finds or creates the testbed, and deploys the stack on it. */
-    public static Session open(RunRequest request, Programs programs, Map<String, String> environment) {
-        return open(
-                request,
-                Harness.of(request, programs, environment),
-                Console.ofSystem(request.commandOptions()),
-                Timekeeper.system());
-    }
+        reference = trials.against()
+                .map(wanted -> ReferenceStack.read(
+                        wanted,
+                        request.stack(),
+                        harness,
+                        request.report().reports().path(),
+                        other -> request.unpaired(plan(), other)));
+        ifFailed.accept(() -> reference.ifPresent(ReferenceStack::close));
+        record.resume(reference.map(ReferenceStack::identity));
+        var difference = reference.map(source -> source.resolve(setup, progress, console));
+        versions = new StackVersions(
+                tested,
+                difference.map(both -> both.on(setup, reference.orElseThrow()::named)),
+                end,
+                time,
+                progress,
+                console::warn);
+        stage = new TestbedStage(trials, tested, versions, record, runProgress, end, console, time);
+        loop = new TrialLoop(
+                stage,
+                new TrialLog(
+                        () -> time.since(began),
+                        trials.runBudget(),
+                        version -> record.earlier(version).histories()));
+        var scope = request.upgradeScope(
+                folder(), selected, record.earlier(StackVersion.RELEASE).histories());
+        var decision = difference.map(both -> UpgradeDecision.of(
+                both,
+                trials.against().orElseThrow().upgrade(),
+                reference.orElseThrow().removed()));
+        var state = decision.flatMap(one -> scope.state(one, console));
+        var plan = state.flatMap(UpgradeState::experiment)
+                .flatMap(name -> decision.orElseThrow().upgrade());
+        upgrade = plan.map(one -> upgradeTrials(one, difference.orElseThrow()));
 
-    /** The same with other surroundings. */
-    public static Session open(RunRequest request, Harness harness, Console console, Timekeeper time) {
-        var session = new Session(request, harness, console, time);
-        try {
-            session.begin();
-        } catch (RuntimeException failed) {
-            session.tested.close();
-            session.reference.ifPresent(ReferenceStack::close);
-            throw failed;
-        }
-        return session;
-    }
-
-    private void begin() {
-        var identity = reference.map(ReferenceStack::identity);
-        record.resume(identity);
-        var upgradeState = reference.flatMap(this::compareWith);
-        if (!upgrade.needsNoTestbed()) {
-            record.readConditions(upgrade.deployFirst());
-            request.trials().gate().ifPresent(gate -> new RunGate(gate, console).announce(record.setting("")));
+        if (state.filter(UpgradeState::withoutTestbed).isPresent()) {
+            record.recordWithoutTestbed(state.get().unproven().isEmpty());
+        } else {
+            // Only the release of a built-in stack is known to have the issues that its profile lists.
+            var first = upgrade.filter(source -> !plan.orElseThrow().isScenario())
+                    .flatMap(source -> source.next(loop.log()));
+            loop.install(first.map(PlannedTrial::stack).orElse(WantedStack.RELEASE));
+            trials.gate().ifPresent(gate -> new RunGate(gate, console).announce(record.setting("", Trial.ONLY)));
         }
         shard.begin();
-        if (reference.isPresent()) {
-            new RoundsFile(identity, RoundsFile.read(folder()).pending())
-                    .with(upgradeState)
-                    .write(folder());
-        }
-        // This file makes the directory a run, whichever version is measured first.
-        record.open(StackVersion.RELEASE);
-        upgrade.recordIfNotRun();
-        request.report().reports().markLatest(folder());
+        record.begin(reference.map(ReferenceStack::identity), state);
         end.handleSignals();
     }
 
-    /** Pulls or builds the images of both versions, before there is a testbed. */
-    private Optional<RoundsFile.UpgradeState> compareWith(ReferenceStack source) {
-        var setup = tested.setup();
-        setup.times().begin(Activity.IMAGES);
-        var release = versions.release().forUpgrade(progress);
-        var resolved = source.resolve(release, progress);
-        setup.times().begin(Activity.TESTBED);
-        source.announce(release, resolved, console);
-        versions.compare(release, resolved, source::named);
-        setup.clearWith(versions::removeBoth);
-        return upgrade.decide(source);
+    private UpgradeTrials upgradeTrials(UpgradePlan plan, VersionDifference difference) {
+        var name = plan.experiment();
+        var steps = new UpgradeScenarios(
+                plan,
+                request.trials().against().orElseThrow().upgrade(),
+                difference.rebuilt(),
+                tested,
+                versions,
+                runner -> scenarios.get(name).run(runner),
+                what -> record.changeUpgrade(state -> state.withUnproven(what)),
+                time);
+        if (!plan.isScenario()) {
+            register(name, steps::upgrade);
+        }
+        return new UpgradeTrials(
+                name,
+                request.trials().roundRules(Set.of()),
+                steps::upgrade,
+                steps::control,
+                runProgress::endOfRoundTrial);
+    }
+
+    /** Says how a gate or {@code --try-fix} runs an experiment, on the {@link #stack} that is installed then. */
+    public void register(String experiment, Scenario scenario) {
+        scenarios.putIfAbsent(experiment, scenario);
     }
 
     /**
-     * Tests the upgrade of a custom stack from its reference, if the run has one.
-     *
-     * @return its attempts
+     * Tests the upgrade from the reference, unless the run has none or has tested it. Afterwards the release is installed, unless the
+     * run is {@link #stoppedByUpgrade}.
      */
-    public Optional<Series> testUpgrade() {
-        if (request.stack().own().isPresent()) {
-            upgrade.experiment()
-                    .ifPresent(name -> fixes.register(
-                            name, () -> upgrade.repeat(fixes.current().orElseThrow())));
-            upgrade.run(Set.of(), (name, version) -> {});
+    public List<TrialOutcome> testUpgrade() {
+        var outcomes = upgrade.map(loop::run).orElse(List.of());
+        if (!stoppedByUpgrade()) {
+            loop.install(WantedStack.RELEASE);
         }
-        return upgrade.result();
+        return outcomes;
     }
 
-    /** Whether the gate is decided already, so that no other experiment runs. */
+    /** All attempts at the upgrade. */
+    public Optional<Series> upgradeResult() {
+        return upgrade.flatMap(source -> source.series(loop.log()));
+    }
+
+    /** Whether the gate is decided, so that no other experiment can change the result. A merge needs every shard's part. */
     public boolean stoppedByUpgrade() {
-        return upgrade.stops();
-    }
-
-    /** Whether the experiments must be run by {@link #runRounds}. */
-    public boolean usesRounds() {
-        return request.trials().usesRounds();
+        return tested.testbed() == null
+                || (request.shard().isEmpty()
+                        && upgrade.filter(source -> source.failed(loop.log())).isPresent());
     }
 
     /**
-     * Runs all trials of a gate.
+     * Runs all trials of a gate, beginning with the upgrade.
      *
-     * @param experiments how long each usually takes, by name
-     * @param scenario runs the named experiment, with {@link #ready} and a new {@link #runner}
+     * @param experiments how long each {@linkplain #register registered} one usually takes
      */
-    public void runRounds(Map<String, Duration> experiments, BiConsumer<String, StackVersion> scenario) {
-        testUpgrade();
-        upgrade.run(experiments.keySet(), scenario);
-        if (upgrade.stops()) {
-            return;
+    public List<TrialOutcome> runRounds(Map<String, Duration> experiments) {
+        var outcomes = new ArrayList<>(testUpgrade());
+        if (!stoppedByUpgrade()) {
+            var others = new LinkedHashMap<>(experiments);
+            upgradeResult().map(Series::scenario).ifPresent(others::remove);
+            var unpaired = reference.map(source -> source.identity().unpaired()).orElse(Set.of());
+            var listener = new Rounds.RoundListener() {
+                @Override
+                public void inDoubt(String experiment, String doubt) {
+                    console.layout()
+                            .paragraph("Still in doubt: " + experiment + ", " + doubt)
+                            .forEach(console.out()::println);
+                }
+
+                @Override
+                public void pending(String experiment, int attempts, Optional<String> why) {
+                    runProgress.endOfRoundTrial(why.isEmpty());
+                    RoundsFile.read(folder())
+                            .with(experiment, why.map(text -> new RoundsFile.PendingTrials(attempts, text)))
+                            .write(folder());
+                }
+            };
+            var rounds =
+                    new Rounds(request.trials().roundRules(unpaired), others, scenarios::get, listener, loop.log());
+            // The rounds have listed their own missing trials.
+            record.changeUpgrade(UpgradeState::withOthersKnown);
+            outcomes.addAll(loop.run(rounds));
         }
-        var others = new LinkedHashMap<>(experiments);
-        upgrade.experiment().ifPresent(others::remove);
-        var stage = new SessionStage(runs, record, () -> time.since(began), scenario);
-        var rounds = new Rounds(
-                request.trials()
-                        .roundRules()
-                        .withUnpaired(reference
-                                .map(source -> source.identity().unpaired())
-                                .orElse(Set.of())),
-                stage,
-                others);
-        upgrade.othersBegin();
-        rounds.run();
+        return outcomes;
     }
 
-    /** Replaces the deployed version, unless it is that one. Each version has its own history. */
-    public void deploy(StackVersion version) {
-        runs.use(version);
-    }
-
-    /** The release's attempts at an experiment from before the run was resumed. */
-    public List<History> earlier(String experiment) {
-        return record.earlier(StackVersion.RELEASE).attempts(experiment);
+    /** The release's attempts at an experiment, including those from before the run was resumed. */
+    public List<History> attempts(String experiment) {
+        return loop.log().attempts(experiment, StackVersion.RELEASE);
     }
 
     /**
-     * Prepares the stack for a scenario, and repairs any damage from the previous one.
+     * Prepares the release for a scenario, and repairs any damage from the previous one.
      *
      * @param usually how long it usually takes
      * @throws Problem if the process is shutting down, or if the testbed is lost; the scenario is then recorded as VOID
      */
     public void ready(String scenario, Duration usually) {
-        if (fixes.current().isEmpty()) {
-            runs.ready(scenario, usually);
+        if (!scenario.equals(current)) {
+            end.refuseWhenEnding();
+            loop.install(WantedStack.RELEASE);
+            current = scenario;
+            runProgress.next(scenario, usually);
+            stage.repair(why -> record.recordLostTestbed(scenario, Trial.ONLY, StackVersion.RELEASE, why));
         }
     }
 
-    /** The plan of the stack under test. */
+    /** A runner that gives each experiment of a scenario all its trials in a row. */
+    public Runner runner(String scenario) {
+        shard.requireOwn(scenario);
+        var missing =
+                request.trials().after(record.earlier(StackVersion.RELEASE).attempts(scenario));
+        if (missing.complete()) {
+            runProgress.skip();
+        }
+        var runner = RepeatedTrials.runner(loop, scenario, missing, results::result);
+        return request.trials().dryRun() ? runner.dry() : runner;
+    }
+
+    /** The plan of the installed version. */
     public StackPlan plan() {
         return tested.setup().plan();
+    }
+
+    public StackVersion installed() {
+        return versions.deployed();
     }
 
     /**
@@ -250,21 +327,15 @@ public final class Session {
      * @throws Problem if the run tests another type of stack
      */
     public <T extends ComponentStack> T stack(Class<T> type) {
-        var stack = tested.stack();
-        if (!type.isInstance(stack)) {
-            throw Stacks.mismatch(type, stack);
+        if (!type.isInstance(tested.stack())) {
+            throw Stacks.mismatch(type, tested.stack());
         }
-        return type.cast(stack);
+        return type.cast(tested.stack());
     }
 
     /** The same stack with another profile. It is not deployed until {@link #redeploy}. */
     public <T extends ComponentStack> T stack(Class<T> type, Profile profile) {
         return type.cast(tested.setup().stack(profile));
-    }
-
-    /** The deployed custom stack. */
-    public OwnStack ownStack() {
-        return stack(OwnStack.class);
     }
 
     /** Deploys a stack over the current one, and waits until it is steady. */
@@ -275,7 +346,7 @@ public final class Session {
 
     /** Removes the stack with its data, and deploys it again. */
     public void reinstall() {
-        tested.reinstall(end);
+        end.runInterruptibly(tested::reinstall);
     }
 
     /** The keys that the experiments have written so far. */
@@ -283,9 +354,13 @@ public final class Session {
         return tested.ledger();
     }
 
-    /** Sets the experiments file that the report's command to reproduce later experiments names. */
-    public void recordExperimentsFile(String file) {
-        record.experimentsFile(file);
+    /** What the run stores. */
+    public RunRecord record() {
+        return record;
+    }
+
+    public ShardProgress shard() {
+        return shard;
     }
 
     /** Prints one line for each later result. A search runs a failure many times, and explains it once. */
@@ -297,27 +372,9 @@ public final class Session {
         return tested.testbed();
     }
 
-    /**
-     * Verifies that the testbed can inject those faults, without touching the stack.
-     *
-     * @throws Problem when it cannot
-     */
-    public void selfTestFaults(List<String> faults) {
-        try {
-            testbed().selfTestFaults(faults, progress, time);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new Problem("interrupted before any fault was injected", "Run the command again.", stopped);
-        }
-    }
-
-    /**
-     * Which of those experiments this run carries out: all of them, unless it is a shard.
-     *
-     * @param experiments how long each usually takes, by name
-     */
-    public Predicate<String> share(Map<String, Duration> experiments) {
-        return shard.share(experiments);
+    /** Verifies that the testbed can inject those faults, without touching the stack. */
+    public void selfTestFaults(List<String> faults) throws InterruptedException {
+        testbed().selfTestFaults(faults, progress, time);
     }
 
     /** The clock of the run's history. */
@@ -329,47 +386,17 @@ public final class Session {
         return record.folder();
     }
 
-    /**
-     * A runner for one scenario.
-     *
-     * @param sources the numbers of the built-in stack's requirements that it tests
-     * @throws Problem if the process is shutting down
-     */
-    public Runner runner(String scenario, String... sources) {
-        if (fixes.current().isPresent()) {
-            return runs.runner(fixes.current().get());
-        }
-        shard.requireOwn(scenario);
-        return runs.runner(scenario, sources);
-    }
-
-    /** Records how {@code --try-fix} runs a scenario again, with {@link #stack} and a new {@link #runner}. */
-    public void repeatWith(String scenario, FailableRunnable<Throwable> again) {
-        fixes.register(scenario, again);
-    }
-
-    /** Names the command that runs a scenario which the launcher does not have. */
-    public void rerunBy(String scenario, String buildCommand) {
-        record.rerunBy(scenario, buildCommand);
-    }
-
-    /** The expected verdict of a scenario on this testbed. */
-    public Expectation expectation(String scenario) {
-        return record.expectation(scenario);
-    }
-
-    /** No failure here may cost the run its report, or change its exit code. */
-    private void tryFixes(boolean interrupted) {
+    /** The repeats follow the last experiment, so they affect no verdict. No failure here may cost the run its report. */
+    private void tryFixes(BooleanSupplier ending) {
         try {
             var report = Report.read(folder());
             // A gate's results have not been printed yet.
             report.series().forEach(results::result);
-            BooleanSupplier ending = () -> interrupted || end.ending();
             if (!ending.getAsBoolean() && report.histories().stream().anyMatch(FixTrial::isPossible)) {
-                deploy(StackVersion.RELEASE);
+                loop.install(WantedStack.RELEASE);
             }
-            var patched = PatchedStack.of(versions, this::testbed, TimeSpent.of(report.histories()));
-            fixes.tryAll(report, patched, ending, results::fix);
+            loop.run(new FixTrials(
+                    report, scenarios, request.trials().repeatVoid(), ending, versions::refusals, results::fix));
         } catch (RuntimeException failed) {
             console.warn("the fixes were not tried: " + Words.of(failed));
             // A signal may have interrupted the deployment, and the report is still needed.
@@ -389,26 +416,20 @@ public final class Session {
     public RunResult finish(CatalogueNames catalogue) {
         // An interrupted thread cannot write files, but the report is still needed.
         var interrupted = Thread.interrupted();
+        BooleanSupplier ending = () -> interrupted || end.ending();
         try {
             if (request.trials().tryFix() && !shard.idle()) {
-                tryFixes(interrupted);
+                tryFixes(ending);
             }
-            if (!interrupted && !end.ending() && !request.stack().keep()) {
+            if (!ending.getAsBoolean() && !request.stack().keep()) {
                 versions.removeReference();
             }
             record.close();
             var result = shard.idle()
                     ? new RunResult(folder(), List.of())
                     : reporter.finish(
-                            folder(),
-                            catalogue,
-                            request,
-                            interrupted || end.ending(),
-                            console,
-                            results,
-                            progress,
-                            time);
-            if (!interrupted && !end.ending()) {
+                            folder(), catalogue, request, ending.getAsBoolean(), console, results, progress, time);
+            if (!ending.getAsBoolean()) {
                 shard.finish(result.histories().size());
             }
             return result;

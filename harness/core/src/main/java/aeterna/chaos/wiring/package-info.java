@@ -1,4 +1,4 @@
-/** Keeps the names of {@code Session} and {@code RunRequest}, which belong to {@code session} and which scenarios can inject. */
+/** One run: its request, its record and its report. {@code Session} connects the trials and the release to a testbed. */
 @API(status = INTERNAL)
 package aeterna.chaos.wiring;
 

@@ -15,9 +15,17 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.run.AttemptContext;
+import aeterna.chaos.run.AttemptRunner;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.run.StopConditions;
+import aeterna.chaos.trials.PlannedTrial;
+import aeterna.chaos.trials.RepeatedTrials;
+import aeterna.chaos.trials.TrialLog;
+import aeterna.chaos.trials.TrialLoop;
+import aeterna.chaos.trials.TrialStage;
+import aeterna.chaos.trials.WantedStack;
 import aeterna.chaos.verdict.LoadLevel;
 import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.workload.RunLedger;
@@ -26,6 +34,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -61,6 +70,8 @@ public final class Rig {
     public String strange = "";
     public Expectation expected = Expectation.held();
     public Repetition repetition = Repetition.NONE;
+    public StopConditions stops = StopConditions.none();
+    public final List<History> attempted = new ArrayList<>();
     public Supplier<LoadLevel> load = () -> LoadLevel.UNCHANGED;
     /** Told of each step of a run as it begins. */
     public Consumer<String> onStep = step -> {};
@@ -98,24 +109,39 @@ public final class Rig {
                 new TreeMap<>(Map.of("postgres", "offline")),
                 expected,
                 List.of());
-        return new Runner(
-                testbed,
-                time,
-                journal,
-                histories,
-                (experiment, trial) -> new AttemptContext(
-                        setting.with(trial, seed),
-                        observers,
-                        unserved,
-                        repair,
-                        evidence,
-                        folder.resolve("evidence"),
-                        previous,
-                        ledger,
-                        diagnoses,
-                        load.get()),
-                progress(),
-                repetition);
+        var attempts = new AttemptRunner(testbed, time, journal, histories, progress(), stops);
+        var stage = new TrialStage() {
+            @Override
+            public void install(WantedStack stack, TrialLog soFar) {}
+
+            @Override
+            public void run(PlannedTrial trial, TrialLog soFar, Consumer<History> stored) throws Throwable {
+                trial.scenario().run(new Runner((experiment, dry) -> {
+                    var context = new AttemptContext(
+                            setting.with(trial.attempt(), seed),
+                            observers,
+                            unserved,
+                            repair,
+                            evidence,
+                            folder.resolve("evidence"),
+                            previous,
+                            ledger,
+                            diagnoses,
+                            load.get());
+                    var result = attempts.run(experiment, context, dry);
+                    attempted.add(result.history());
+                    stored.accept(result.history());
+                    return trial.decisive(result);
+                }));
+            }
+
+            @Override
+            public boolean stopped() {
+                return TrialStage.super.stopped() || stops.because().isPresent();
+            }
+        };
+        var log = new TrialLog(() -> time.since(0), Optional.empty(), version -> List.of());
+        return RepeatedTrials.runner(new TrialLoop(stage, log), setting.scenario(), repetition, series -> {});
     }
 
     /** An experiment that lacks nothing but its fault. */

@@ -21,17 +21,17 @@ import aeterna.chaos.run.Result;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.session.CustomRequest.ClusterRequest;
 import aeterna.chaos.session.ExistingCluster;
-import aeterna.chaos.session.ReportRequest;
-import aeterna.chaos.session.RunResult;
-import aeterna.chaos.session.ShardRequest;
 import aeterna.chaos.session.StackRequest;
 import aeterna.chaos.session.TestbedDefaults;
-import aeterna.chaos.session.TrialRequest;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
+import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
+import aeterna.chaos.wiring.ShardRequest;
+import aeterna.chaos.wiring.TrialRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -319,7 +319,7 @@ class EveryFaultTest {
                 new FaultSelection(List.of(), false)
                         .on(faults, session.testbed())
                         .get(0),
-                session.ownStack()));
+                session.stack(ComponentStack.class)));
     }
 
     @ChaosScenario(usually = "5m")

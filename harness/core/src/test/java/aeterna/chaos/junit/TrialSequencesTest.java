@@ -14,8 +14,8 @@ import aeterna.chaos.report.FixTrial;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.run.Runner;
-import aeterna.chaos.session.RunGate;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.wiring.RunGate;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +92,7 @@ class TrialSequencesTest {
                 options, scenarios == EveryFault.class ? List.of() : List.of(Duration.ofSeconds(5)));
         var console = Printed.console(out);
         var began = harness.time.nanos();
-        var session = Session.open(request, harness, console, harness.time);
+        var session = Session.open(request, Set.of(), harness, console, harness.time);
         var summary = new SummaryGeneratingListener();
         try (var junit = LauncherFactory.openSession()) {
             var store = Namespace.create(ScenarioRun.class.getName());

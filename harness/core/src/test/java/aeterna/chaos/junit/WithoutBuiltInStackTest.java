@@ -10,7 +10,6 @@ import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.PortMapping;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.BuiltInStack;
-import aeterna.chaos.session.Harness;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.stackfile.CustomPorts;
 import java.io.IOException;
@@ -74,7 +73,7 @@ class WithoutBuiltInStackTest {
         properties.setProperty("chaos.stack", file.toString());
 
         var request = RunProperties.request(properties, List.of());
-        var plan = Harness.of(request, new FakePrograms(), Map.of()).plan(request.stack());
+        var plan = request.harness(new FakePrograms(), Map.of()).plan(request.stack());
         plan.validate();
         var stack = plan.deployedOn(new FakeCluster().on(new FakeMachines("node-1")), new FakeTime());
 

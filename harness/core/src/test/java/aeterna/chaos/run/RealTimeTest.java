@@ -58,13 +58,14 @@ class RealTimeTest {
                 new TreeMap<>(),
                 Expectation.held(),
                 List.of());
-        var runner = new Runner(
+        var attempts = new AttemptRunner(
                 new FakeTestbed(machines, Set.of(Capability.MACHINE_FREEZE), () -> ""),
                 time,
                 new Journal(folder.resolve("journal.jsonl"), time),
                 HistoryFile.open(folder.resolve("history.jsonl")),
-                new AttemptContext(setting, List.of(), List.of(), folder),
                 Progress.none());
+        var runner = new Runner((experiment, dry) ->
+                attempts.run(experiment, new AttemptContext(setting, List.of(), List.of(), folder)));
         return runner.run(Experiment.that("it survives")
                 .steadyWhen(SteadyCheck.named("everything ready", () -> new Look(true, "")))
                 .under(new OpenLoop(

@@ -45,8 +45,8 @@ class StopConditionsTest {
     }
 
     private Result run(Duration linger) {
+        rig.stops = stops;
         return rig.runner(new ForeignTestbed(cluster))
-                .stoppedBy(stops)
                 .run(rig.experiment().inject(rig.fault).linger(linger));
     }
 

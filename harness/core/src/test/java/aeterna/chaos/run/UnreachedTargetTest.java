@@ -33,7 +33,7 @@ class UnreachedTargetTest extends RunnerRig {
 
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.history().judged().reason()).isEqualTo(Reason.NOT_REACHED);
-        assertThat(runner.attempts()).hasSize(1);
+        assertThat(rig.attempted).hasSize(1);
         assertThat(Expectation.held().match(result.history())).isEqualTo(Expectation.Match.UNPROVEN);
         assertThat(Reason.ofVoid()).contains(Reason.NOT_REACHED);
     }

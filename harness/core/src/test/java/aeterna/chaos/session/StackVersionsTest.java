@@ -12,9 +12,9 @@ import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Explanation.ObjectPatch;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.session.parts.GracefulEnd;
-import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.trials.StackVersion;
+import aeterna.chaos.trials.WantedStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,15 +32,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StackVersionsTest implements StackVersions.VersionInstaller {
     private static final Path HOME = Path.of("").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private final FakeTime time = new FakeTime();
     private final FakeCluster cluster = new FakeCluster();
     private final Testbed testbed = new FakeTestbed(null, Set.of(), () -> "", () -> cluster);
     private final Journal journal = Journal.inMemory(time);
     private final List<String> warnings = new ArrayList<>();
-    private final StackVersions versions =
-            new StackVersions(this, new GracefulEnd(System.err), time, Progress.none(), warnings::add);
+    private StackVersions versions;
 
     @TempDir
     private Path directory;
@@ -52,10 +52,13 @@ class StackVersionsTest implements StackVersions.VersionInstaller {
     void deployTheRelease() throws IOException {
         cluster.namespaceDeleted = name -> cluster.objects.remove("Namespace/" + name);
         install(version("release"));
-        versions.compare(
-                versions.release(),
+        var compared = new StackVersions.ComparedVersions(
+                selected,
                 version("reference"),
-                problem -> new Problem("the reference: " + problem.getMessage(), "Fix it."));
+                problem -> new Problem("the reference: " + problem.getMessage(), "Fix it."),
+                () -> {});
+        versions = new StackVersions(
+                this, Optional.of(compared), new GracefulEnd(System.err), time, Progress.none(), warnings::add);
         cluster.acts.clear();
     }
 
@@ -101,7 +104,16 @@ class StackVersionsTest implements StackVersions.VersionInstaller {
     }
 
     @Override
-    public ComponentStack install(ResolvedVersion version) {
+    public void begin(Optional<ResolvedVersion> version, Consumer<Testbed> clearing) {
+        throw new AssertionError("the testbed exists");
+    }
+
+    private void install(StackVersion version, List<ObjectPatch> patches) {
+        versions.install(new WantedStack(version, WantedStack.Wear.ANY, patches), () -> Duration.ZERO);
+    }
+
+    @Override
+    public void install(ResolvedVersion version) {
         selected = version;
         cluster.objects.put("Namespace/shop", "{\"metadata\": {\"creationTimestamp\": \"2020-01-01T00:00:00Z\"}}");
         var patched = version.contents().objects().stream()
@@ -113,17 +125,16 @@ class StackVersionsTest implements StackVersions.VersionInstaller {
         unsteady.ifPresent(problem -> {
             throw problem;
         });
-        return null;
     }
 
     @Test
     void eachVersionIsInstalledAfterTheOtherIsRemovedFromRepairedNodes() {
         cluster.node("node-1", false);
-        versions.deploy(StackVersion.REFERENCE);
+        install(StackVersion.REFERENCE, List.of());
         assertThat(cluster.acts).containsExactly("repair", "delete namespace shop", "install reference.yaml");
         cluster.acts.clear();
         cluster.nodes.clear();
-        versions.deploy(StackVersion.RELEASE);
+        install(StackVersion.RELEASE, List.of());
         versions.removeReference();
         assertThat(cluster.acts).containsExactly("delete namespace shop", "install release.yaml");
     }
@@ -132,24 +143,24 @@ class StackVersionsTest implements StackVersions.VersionInstaller {
     void nothingIsRemovedFromALostTestbed() {
         cluster.node("node-1", false);
         lost = Optional.of(new Problem("a node is gone", "Recreate it."));
-        assertThatThrownBy(() -> versions.deploy(StackVersion.REFERENCE)).hasMessage("a node is gone");
+        assertThatThrownBy(() -> install(StackVersion.REFERENCE, List.of())).hasMessage("a node is gone");
         assertThat(cluster.acts).containsExactly("repair");
     }
 
     @Test
     void aReferenceThatDoesNotStartIsBlamedAndRemoved() {
         unsteady = Optional.of(new Problem("web is not Ready", "Fix it."));
-        assertThatThrownBy(() -> versions.deploy(StackVersion.REFERENCE)).hasMessage("the reference: web is not Ready");
+        assertThatThrownBy(() -> install(StackVersion.REFERENCE, List.of()))
+                .hasMessage("the reference: web is not Ready");
         versions.removeReference();
         assertThat(cluster.acts).endsWith("install reference.yaml", "delete namespace shop");
-        assertThatThrownBy(() -> versions.deploy(StackVersion.RELEASE)).hasMessage("web is not Ready");
+        assertThatThrownBy(() -> install(StackVersion.RELEASE, List.of())).hasMessage("web is not Ready");
     }
 
     @Test
-    void eachFixIsInstalledOnceWithoutTheOthersAndThenTheReleaseReturns() {
-        versions.deployPatched(minReadySeconds(7), PATIENCE);
-        versions.deployPatched(minReadySeconds(7), PATIENCE);
-        versions.deployPatched(minReadySeconds(9), PATIENCE);
+    void eachFixIsInstalledWithoutTheOthersAndThenTheReleaseReturns() {
+        install(StackVersion.RELEASE, minReadySeconds(7));
+        install(StackVersion.RELEASE, minReadySeconds(9));
         assertThat(selected.request().steadyWithin()).isEqualTo(PATIENCE);
         assertThat(journal.open()).hasSize(1);
 
@@ -173,7 +184,7 @@ class StackVersionsTest implements StackVersions.VersionInstaller {
     void aFixThatDidNotStartIsInstalledAgainAndAFailedRestoreStaysInTheJournal() {
         unsteady = Optional.of(new Problem("web is not Ready", "Fix it."));
         for (var attempt = 0; attempt < 2; attempt++) {
-            assertThatThrownBy(() -> versions.deployPatched(minReadySeconds(7), PATIENCE))
+            assertThatThrownBy(() -> install(StackVersion.RELEASE, minReadySeconds(7)))
                     .hasMessage("web is not Ready");
         }
         versions.removePatches();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
@@ -52,7 +53,12 @@ class TestbedSetupTest {
     void prepare() throws IOException {
         warm.objects.put("APIService/v1beta1.metrics.k8s.io", "{}");
         warm.objects.put("Deployment/local-path-provisioner", "{}");
-        harness = new Harness(HOME, "fake", programs, Map.of("XDG_CACHE_HOME", state.toString()));
+        harness = new Harness(HOME, "fake", programs, Map.of("XDG_CACHE_HOME", state.toString())) {
+            @Override
+            public Provider provider(StackRequest stack, Progress progress) {
+                return provider;
+            }
+        };
         var file = Files.writeString(state.resolve("shop.yaml"), """
             stack: shop
             deploy: web.yaml
@@ -63,7 +69,6 @@ class TestbedSetupTest {
         var stack = StackRequest.own(file, List.of(), Duration.ofMinutes(1), false);
         setup = new TestbedSetup(
                 harness,
-                provider,
                 TestbedDefaults.request(HOME, stack.profile(), "fake", "", "", told::add),
                 stack,
                 Timekeeper.system(),
@@ -147,7 +152,7 @@ class TestbedSetupTest {
         Files.writeString(file, Files.readString(file).replace("deploy: web.yaml", ""));
         var stack = StackRequest.own(file, List.of(), Duration.ofMinutes(1), false);
         var request = TestbedDefaults.request(HOME, stack.profile(), "fake", "", "", told::add);
-        setup = new TestbedSetup(harness, provider, request, stack, Timekeeper.system(), Progress.none(), told::add);
+        setup = new TestbedSetup(harness, request, stack, Timekeeper.system(), Progress.none(), told::add);
         setup.up(false);
 
         assertThatThrownBy(setup::replace).isInstanceOf(Problem.class);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The contents of {@code rounds.json}: what the gate needs to know about a run beyond its history.
@@ -52,6 +53,16 @@ public record RoundsFile(
         public UpgradeState {
             notTested = List.copyOf(notTested);
             unproven = List.copyOf(unproven);
+        }
+
+        public UpgradeState withUnproven(String part) {
+            var all =
+                    Stream.concat(unproven.stream(), Stream.of(part)).distinct().toList();
+            return new UpgradeState(experiment, notTested, all, othersPending, withoutTestbed);
+        }
+
+        public UpgradeState withOthersKnown() {
+            return new UpgradeState(experiment, notTested, unproven, false, withoutTestbed);
         }
     }
 

@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
 import java.nio.file.Path;
 
@@ -7,6 +8,17 @@ import java.nio.file.Path;
 public record RunDirectory(Path path) {
     public String name() {
         return path.getFileName().toString();
+    }
+
+    /** The refusal of {@code --resume}. The reason continues a sentence after "because". */
+    public Problem notResumable(String because) {
+        return new Problem(
+                "the run " + name() + " cannot be resumed, because " + because, "Omit --resume to start a new run.");
+    }
+
+    /** The same with another way out. */
+    public Problem notResumable(String because, String remedy) {
+        return new Problem(notResumable(because).getMessage(), remedy + ", or omit --resume to start a new run.");
     }
 
     /** The histories of all its scenarios. */

@@ -22,6 +22,11 @@ record ChartUpgrade(AeternaRelease reference, AeternaRelease release) implements
     }
 
     @Override
+    public boolean isScenario() {
+        return true;
+    }
+
+    @Override
     public Optional<String> obstacle() {
         return Optional.empty();
     }

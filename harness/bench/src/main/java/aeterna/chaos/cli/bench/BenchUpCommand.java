@@ -78,15 +78,15 @@ final class BenchUpCommand extends Benchmark {
         }
         var harness = options.harness(cliContext());
         // Before anything is measured.
-        requests.forEach(
-                one -> harness.ensureImages(one.provider(), cliContext().progress()));
-        harness.metrics().ensureImage(cliContext().progress());
+        requests.forEach(one ->
+                harness.testbeds().ensureImages(one.provider(), cliContext().progress()));
+        harness.testbeds().metrics().ensureImage(cliContext().progress());
         new UpBench(
                         harness.provider(cliContext().progress()),
                         requests.stream()
                                 .map(one -> new UpBench.Way(one, () -> find(one)))
                                 .toList(),
-                        (testbed, progress) -> harness.metrics().ensureOn(testbed, progress, clock()),
+                        (testbed, progress) -> harness.testbeds().metrics().ensureOn(testbed, progress, clock()),
                         withStack ? Optional.of(deployment(request, stack)) : Optional.empty(),
                         clock(),
                         out())

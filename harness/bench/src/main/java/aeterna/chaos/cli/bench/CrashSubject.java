@@ -25,8 +25,8 @@ import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.run.AttemptContext;
+import aeterna.chaos.run.AttemptRunner;
 import aeterna.chaos.run.Experiment;
-import aeterna.chaos.run.Runner;
 import aeterna.chaos.session.Harness;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Connector;
@@ -133,14 +133,8 @@ public record CrashSubject(
                         new TreeMap<>(),
                         Expectation.held(),
                         List.of());
-                var result = new Runner(
-                                found,
-                                time,
-                                harness.journal(time, watcher),
-                                histories,
-                                new AttemptContext(setting, List.of(), List.of(), folder),
-                                phases())
-                        .run(experiment);
+                var result = new AttemptRunner(found, time, harness.journal(time, watcher), histories, phases())
+                        .run(experiment, new AttemptContext(setting, List.of(), List.of(), folder));
                 out.println("ended: " + result.verdict() + ": " + result.because());
             }
         }

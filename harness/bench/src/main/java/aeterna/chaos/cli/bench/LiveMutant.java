@@ -5,6 +5,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.mutation.Ruling;
+import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.wiring.Session;
 import java.time.Duration;
@@ -62,7 +63,7 @@ public record LiveMutant(String name, Ruling right) {
         var scenario = "misbehaving." + name;
         arm(session, "none");
         session.ready(scenario, USUALLY);
-        var stack = session.ownStack();
+        var stack = session.stack(OwnStack.class);
         var faults = session.plan().faults();
         var fault = new FaultSelection(List.of("kill-pod-abruptly[web]"), false)
                 .on(faults, session.testbed())
@@ -82,6 +83,6 @@ public record LiveMutant(String name, Ruling right) {
     private static String arm(Session session, String behaviour) {
         return session.testbed()
                 .cluster()
-                .httpGet(session.ownStack().namespace(), "store-0", PORT, "/arm?behaviour=" + behaviour);
+                .httpGet(session.plan().namespace(), "store-0", PORT, "/arm?behaviour=" + behaviour);
     }
 }

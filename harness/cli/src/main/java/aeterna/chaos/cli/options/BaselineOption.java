@@ -1,7 +1,7 @@
 package aeterna.chaos.cli.options;
 
 import aeterna.chaos.format.RunOption;
-import aeterna.chaos.session.GateRequest;
+import aeterna.chaos.wiring.GateRequest;
 import java.nio.file.Path;
 
 /** Where the baseline is; used as a picocli mixin. */

@@ -1,7 +1,7 @@
 package aeterna.chaos.cli.options;
 
 import aeterna.chaos.format.RunOption;
-import aeterna.chaos.session.GateRequest;
+import aeterna.chaos.wiring.GateRequest;
 
 /** What a run is compared with, and how strictly; used as a picocli mixin. */
 public final class GateOptions extends DeclaredOptions {

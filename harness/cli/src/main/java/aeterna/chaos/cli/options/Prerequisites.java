@@ -8,7 +8,6 @@ import aeterna.chaos.format.RunOption;
 import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.PortMapping;
-import aeterna.chaos.session.ImageNeeds;
 import aeterna.chaos.session.TestbedDefaults;
 import aeterna.chaos.topology.TopologyFile;
 import java.util.List;

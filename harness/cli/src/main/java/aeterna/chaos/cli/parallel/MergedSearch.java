@@ -9,7 +9,7 @@ import aeterna.chaos.report.Report;
 import aeterna.chaos.report.output.ConsoleResults;
 import aeterna.chaos.report.shard.SearchShard;
 import aeterna.chaos.report.shard.ShardSet;
-import aeterna.chaos.session.RunReporter;
+import aeterna.chaos.wiring.RunReporter;
 import java.util.Optional;
 
 /** Reports the shards of a search as one. */

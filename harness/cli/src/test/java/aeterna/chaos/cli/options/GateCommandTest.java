@@ -14,7 +14,7 @@ import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
-import aeterna.chaos.session.RunGate;
+import aeterna.chaos.wiring.RunGate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,12 +1,13 @@
 package aeterna.chaos.session.parts;
 
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.DurationText;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
@@ -21,8 +22,8 @@ public final class GracefulEnd implements AutoCloseable {
     private final PrintStream err;
     private final Thread hook = new Thread(this::end, "end-run");
     private final CountDownLatch over = new CountDownLatch(1);
-    private Runner running;
-    private Thread preparing;
+    private final Lock work = new ReentrantLock();
+    private Thread working;
     private boolean ending;
     private volatile Duration cleanUp = Duration.ZERO;
 
@@ -35,26 +36,30 @@ public final class GracefulEnd implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Registers the runner that a signal must stop. */
-    public synchronized Runner running(Runner next) {
-        refuseWhenEnding();
-        running = next;
-        return next;
-    }
-
-    /** Does long work between two experiments. A signal interrupts it, so that there is time left for the report. */
-    public <T> T interruptibly(Supplier<T> work) {
-        synchronized (this) {
-            refuseWhenEnding();
-            preparing = Thread.currentThread();
-        }
+    /** Does an attempt, or long work between two. A signal interrupts it, so that there is time left for the report. */
+    public <T> T interruptibly(Supplier<T> step) {
+        work.lock();
         try {
-            return work.get();
+            workedOnBy(Thread.currentThread());
+            return step.get();
         } finally {
             synchronized (this) {
-                preparing = null;
+                working = null;
             }
+            work.unlock();
         }
+    }
+
+    public void runInterruptibly(Runnable step) {
+        interruptibly(() -> {
+            step.run();
+            return null;
+        });
+    }
+
+    private synchronized void workedOnBy(Thread thread) {
+        refuseWhenEnding();
+        working = thread;
     }
 
     /** Lets the process live that much longer after a signal, for work that must follow the report. */
@@ -78,21 +83,21 @@ public final class GracefulEnd implements AutoCloseable {
 
     /** The body of the shutdown hook. */
     void end() {
-        Runner last;
+
         synchronized (this) {
             ending = true;
-            last = running;
-            if (preparing != null) {
-                preparing.interrupt();
+            if (working != null) {
+                working.interrupt();
             }
         }
         err.println("chaos: interrupted: rolling back the fault and saving the history, which takes at most "
                 + DurationText.of(HEALED));
         try {
-            if (last != null && !last.end(HEALED)) {
+            if (!work.tryLock(HEALED.toMillis(), TimeUnit.MILLISECONDS)) {
                 err.println("chaos: the rollback timed out. Run `./chaos heal` to finish it.");
                 return;
             }
+            work.unlock();
             if (!over.await(REPORTED.plus(cleanUp).toMillis(), TimeUnit.MILLISECONDS)) {
                 err.println(
                         !cleanUp.isZero()

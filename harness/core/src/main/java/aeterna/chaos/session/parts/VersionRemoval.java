@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Removes one version of a stack with its data, so that the other version inherits nothing.
@@ -30,6 +31,22 @@ public record VersionRemoval(String namespace, List<ObjectId> outside) {
                                 .toList());
             }
         });
+    }
+
+    /** Removes this version and the other one, whichever is deployed. */
+    public void togetherWith(VersionRemoval other, Testbed testbed, Timekeeper time, Progress progress) {
+        if (namespace.equals(other.namespace)) {
+            new VersionRemoval(
+                            namespace,
+                            Stream.concat(outside.stream(), other.outside.stream())
+                                    .toList())
+                    .from(testbed, time, progress);
+        } else {
+            from(testbed, time, progress);
+            other.from(testbed, time, progress);
+        }
+        requireNoneLeftFor(other, testbed);
+        other.requireNoneLeftFor(this, testbed);
     }
 
     /** Refuses an object that could not be removed, unless the other version overwrites it. */

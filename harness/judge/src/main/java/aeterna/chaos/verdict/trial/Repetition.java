@@ -65,6 +65,15 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
                 .map(trial -> new Repetition(List.of(trial), repeatVoid, earlier, Optional.empty()));
     }
 
+    /** Only that trial, after those further attempts. */
+    public Repetition only(Trial trial, List<History> made) {
+        return new Repetition(
+                List.of(trial),
+                repeatVoid,
+                Stream.concat(earlier.stream(), made.stream()).toList(),
+                Optional.empty());
+    }
+
     /** Whether the earlier attempts are enough, so that nothing is carried out. */
     public boolean complete() {
         return next(0, List.of(), Duration.ZERO).isEmpty();
@@ -88,7 +97,8 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
                 .toList();
     }
 
-    private static int lastNumber(List<History> histories) {
+    /** The highest number of a trial among those attempts; 0 if there are none. */
+    public static int lastNumber(List<History> histories) {
         return histories.stream()
                 .mapToInt(history -> history.began().setting().trial().number())
                 .max()

@@ -1,0 +1,98 @@
+package aeterna.chaos.release;
+
+import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.fault.Fault;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.OneShotFault;
+import aeterna.chaos.fault.catalog.UpgradeFaults;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.ReleaseEvent;
+import aeterna.chaos.plan.UpgradePlan;
+import aeterna.chaos.run.Runner;
+import aeterna.chaos.session.StackUnderTest;
+import aeterna.chaos.session.StackVersions;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.Selection;
+import aeterna.chaos.stack.images.TestbedImages;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.trials.Scenario;
+import aeterna.chaos.trials.StackVersion;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The upgrade from the installed reference to the release, and its control.
+ *
+ * @param rebuilt the keys of the release's images that must run
+ * @param declared the scenario whose fault is replaced, if the plan has no experiment of its own
+ * @param unproven receives each part of the upgrade that turns out not to run
+ */
+public record UpgradeScenarios(
+        UpgradePlan plan,
+        UpgradeMode mode,
+        Set<String> rebuilt,
+        StackUnderTest tested,
+        StackVersions versions,
+        Scenario declared,
+        Consumer<String> unproven,
+        Timekeeper time) {
+
+    public void upgrade(Runner runner) throws Throwable {
+        var release = versions.measured(StackVersion.RELEASE);
+        var images = new StepImages(versions.measured(StackVersion.REFERENCE), release);
+        var next = release.on(tested.testbed(), time);
+        var step = images.around(
+                plan.step(tested.stack(), next),
+                new TestbedImages(tested.testbed(), next.namespace(), time, Progress.none())::retag);
+        try {
+            step.prepare()
+                    .forEach(command -> unproven.accept("the command `"
+                            + command.strip().lines().findFirst().orElse("")
+                            + "` in the upgrade, because it loads data or fails when it is repeated. Give its entry"
+                            + " once: true if it is set-up, or once: false if it must run for each release"));
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new Problem("interrupted before the upgrade", "Run the command again.", stopped);
+        }
+        Observer expectedBuilds = recorder -> {
+            recorder.record(images.expected(plan, rebuilt, time.nanos()));
+            return () -> {};
+        };
+        run(
+                mode == UpgradeMode.FORWARD_ONLY ? UpgradeFaults.forwardOnly(step) : UpgradeFaults.andBack(step),
+                next,
+                runner.changing(experiment -> experiment.alsoWatchedBy(expectedBuilds)));
+    }
+
+    /** Restarts the workloads that the upgrade replaced. */
+    public Scenario control(List<ReleaseEvent.ReplacedWorkload> workloads) {
+        var restart = UpgradeFaults.restart(workloads.stream()
+                .map(workload -> Selection.anyOf("a pod of " + workload.name(), () -> pods(workload)))
+                .toList());
+        return runner -> run(restart, tested.stack(), runner);
+    }
+
+    private List<PodStatus> pods(ReleaseEvent.ReplacedWorkload workload) {
+        return new Selection(tested.testbed().cluster(), workload.namespace(), Map.of())
+                .alive().stream()
+                        .filter(pod -> pod.controller().equals(workload.name())
+                                && pod.controllerKind().equals(workload.kind()))
+                        .toList();
+    }
+
+    private void run(Fault fault, ComponentStack next, Runner runner) throws Throwable {
+        var injecting = runner.changing(experiment -> fault instanceof HeldFault held
+                ? experiment.inject(held.untilServed())
+                : experiment.inject((OneShotFault) fault));
+        var own = plan.experiment(fault, tested.stack(), next);
+        if (own.isPresent()) {
+            injecting.run(own.get());
+        } else {
+            declared.run(injecting);
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package aeterna.chaos.trials;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
+import aeterna.chaos.gate.ReferenceTrials;
+import aeterna.chaos.gate.SlowdownTolerance;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.results.GateResult;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which trials an upgrade gets, and what the gate makes of them. C is a control, and ? an attempt without a new installation. */
+class UpgradeTrialsTest implements TrialStage {
+    private static final String NAME = "shop.upgrade";
+
+    private final JudgedTrials upgrades = new JudgedTrials("run", NAME);
+    private final JudgedTrials controls = new JudgedTrials("run", NAME);
+    private final StringBuilder order = new StringBuilder();
+    private final Deque<String> nextUpgrades = new ArrayDeque<>();
+    private final Deque<String> nextControls = new ArrayDeque<>();
+    private String kind = "Deployment";
+    private long waitedMillis;
+    private boolean installed;
+
+    @Override
+    public void install(WantedStack stack, TrialLog soFar) {
+        installed = true;
+    }
+
+    @Override
+    public void run(PlannedTrial trial, TrialLog soFar, Consumer<History> stored) {
+        order.append(!installed ? '?' : trial.isUpgrade() ? 'U' : 'C');
+        installed = false;
+        stored.accept(
+                trial.isUpgrade()
+                        ? attempt(
+                                upgrades,
+                                trial,
+                                nextUpgrades,
+                                (length, down) -> upgrades.upgraded(length, down, waitedMillis, kind))
+                        : attempt(controls, trial, nextControls, controls::disrupted));
+    }
+
+    /** An outcome is the seconds of disruption and of downtime, such as 9/1. The last one repeats. */
+    private static History attempt(
+            JudgedTrials trials, PlannedTrial trial, Deque<String> outcomes, BiConsumer<Long, Long> disrupt) {
+
+        var outcome = outcomes.size() > 1 ? outcomes.remove() : outcomes.element();
+        trials.as(trial.attempt());
+        if (outcome.equals("starved")) {
+            trials.starved();
+        } else {
+            var seconds = outcome.split("/", 2);
+            disrupt.accept(Long.parseLong(seconds[0]) * 1_000, Long.parseLong(seconds[1]) * 1_000);
+        }
+        return trials.histories().get(trials.histories().size() - 1);
+    }
+
+    private GateResult run(int minutes) {
+        var policy = new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT);
+        var trials = new UpgradeTrials(
+                NAME,
+                new RoundRules(policy, 1, Optional.empty(), true),
+                runner -> {},
+                workloads -> runner -> {},
+                decided -> {});
+        var log = new TrialLog(
+                () -> Duration.ofMinutes(order.length()),
+                Optional.of(Duration.ofMinutes(minutes)),
+                version -> (version == StackVersion.RELEASE ? upgrades : controls).histories());
+        new TrialLoop(this, log).run(trials);
+        var result = policy.against(new ReferenceTrials("main", controls.histories(), Optional.of(NAME), Set.of()))
+                .compare(upgrades.histories(), GateScope.ALL);
+        assertThat(trials.failed(log)).isEqualTo(result.exitCode() == 1);
+        return result;
+    }
+
+    @Test
+    void aDowntimeThatTheHostMayHaveCausedIsMeasuredAgain() {
+        nextUpgrades.addAll(List.of("12/12", "0/0"));
+        nextControls.add("0/0");
+        waitedMillis = 8_000;
+
+        assertThat(run(99).exitCode()).isZero();
+        assertThat(order).hasToString("UCU");
+    }
+
+    /** The promise is 30 s, so the margin is 3 s. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0/0           |          | Deployment | U      | 0 |
+        2/2           |          | Deployment | U      | 0 |
+        12/12         | 11/11    | Deployment | UC     | 0 |
+        12/12         | 0/0      | Deployment | UC     | 1 | the upgrade had a downtime of 12 s, a restart of the reference 0 s
+        12/12 7/7     | 6/6      | Deployment | UCU    | 0 |
+        12/12         | 6/6      | Deployment | UCUCUC | 1 | The margin is 3 s
+        20/1          | 0/0 19/1 | Deployment | UCUC   | 0 |
+        20/1          | 0/0      | Deployment | UCUCUC | 1 | the upgrade disrupted requests for 20 s
+        12/12         |          | ''         | U      | 1 | it replaced no pod
+        12/12         |          | Cluster    | U      | 0 | Cluster web cannot be restarted
+        40/40         | 0/0      | Deployment | UC     | 1 | The defect is new
+        40/40         | 35/35    | Deployment | UC     | 1 | The defect is not new
+        starved       |          | Deployment | UUUUU  | 3 | VOID
+        12/12         | starved  | Deployment | UCCCCC | 3 | a restart of the reference was not measured
+        """)
+    void anUpgradeFailsOnlyIfItIsWorseThanARestart(
+            String ofUpgrades, String ofControls, String replaced, String trials, int exitCode, String said) {
+        nextUpgrades.addAll(List.of(ofUpgrades.split(" ")));
+        nextControls.addAll(ofControls == null ? List.of() : List.of(ofControls.split(" ")));
+        kind = replaced;
+
+        var result = run(99);
+
+        assertThat(order).hasToString(trials);
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+        assertThat(List.of(result.worse(), result.unproven(), result.notCompared())
+                        .toString())
+                .contains(said == null ? "[[], [], []]" : said);
+    }
+
+    @Test
+    void aDoubtThatTheBudgetCutsShortIsUnprovenUntilTheRunIsResumed() {
+        nextUpgrades.add("12/12");
+        nextControls.add("11/11");
+
+        assertThat(run(1).exitCode()).isEqualTo(3);
+        assertThat(run(1).exitCode()).isZero();
+        assertThat(order).hasToString("UC");
+    }
+
+    @Test
+    void noSelectionLeavesTheUpgradeOut() {
+        var other =
+                new JudgedTrials("run", "shop.crash").recovered(1_000, 1_000).histories();
+
+        assertThat(new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT)
+                        .against(new ReferenceTrials("main", other, Optional.of(NAME), Set.of()))
+                        .compare(other, GateScope.only(List.of("shop.crash")))
+                        .unproven())
+                .containsExactly("1 of 2 required experiments were not run: " + NAME);
+    }
+}
