@@ -79,14 +79,14 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
      * works on only as many writes at a time as it has CPUs. At worst the shards, by default one for each peer, wait one after another.
      */
     private RecoveryTime givenUp(FailureMode failureMode) {
-        var attempts =
-                switch (failureMode) {
+        var attempts = pods.replicas() <= 1
+                ? Optional.<Duration>empty()
+                : switch (failureMode) {
                     case DRAINED, ANNOUNCED, ABRUPT, RESTARTED -> Optional.<Duration>empty();
                     case SILENT -> Optional.of(ATTEMPTS_UNREACHABLE);
                     case FROZEN, HUNG, HUNG_INSIDE -> Optional.of(ATTEMPTS);
                 };
-        return attempts.filter(any -> pods.replicas() > 1)
-                .map(least -> RecoveryTime.takes(
+        return attempts.map(least -> RecoveryTime.takes(
                         "unresponsive peer timeout",
                         least.plus(LEAST_PAUSES),
                         ATTEMPTS.plus(MOST_PAUSES).multipliedBy(pods.replicas()),

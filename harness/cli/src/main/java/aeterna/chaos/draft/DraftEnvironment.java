@@ -197,7 +197,7 @@ final class DraftEnvironment {
                 .orElse("");
         var keys = manifests.data("Secret", name).keySet();
         var key = secretVolume.listAt("items").isEmpty()
-                ? Optional.of(file).filter(any -> file.matches("[\\w.-]+") && (keys.isEmpty() || keys.contains(file)))
+                ? Optional.of(file).filter(text -> text.matches("[\\w.-]+") && (keys.isEmpty() || keys.contains(text)))
                 : secretVolume.listAt("items").stream()
                         .filter(item -> item.is(file, "path"))
                         .flatMap(item -> item.textAt("key").stream())

@@ -100,10 +100,11 @@ record DraftTarget(
     static Optional<DraftTarget> withoutClient(Yaml object, String namespace) {
         var name = KubeObjects.name(object);
         var elsewhere = object.textAt("metadata", "namespace").filter(home -> !home.equals(namespace));
-        return Optional.of(new DraftTarget(
-                        name, TargetRole.WORKLOAD, name, elsewhere, Optional.of(object), Optional.empty()))
-                .filter(any ->
-                        WorkloadKinds.ALL.contains(KubeObjects.kind(object)) || DataOwners.hasOperatorPods(object));
+        if (!WorkloadKinds.ALL.contains(KubeObjects.kind(object)) && !DataOwners.hasOperatorPods(object)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new DraftTarget(name, TargetRole.WORKLOAD, name, elsewhere, Optional.of(object), Optional.empty()));
     }
 
     /** The target, as the inside of a flow mapping. */

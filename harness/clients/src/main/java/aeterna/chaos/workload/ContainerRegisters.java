@@ -8,6 +8,7 @@ import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.process.ClientProcess;
+import aeterna.chaos.workload.process.LazyProcess;
 import aeterna.chaos.workload.process.OperationLine;
 import java.time.Duration;
 import java.util.Map;
@@ -59,25 +60,18 @@ final class ContainerRegisters extends RegisterClient {
     }
 
     private final class ContainerConnector implements RegisterConnector {
-        private final Map<String, String> variables;
-        private final Timekeeper time;
-        private ClientProcess process;
-        private boolean closed;
+        private final LazyProcess instance;
 
         ContainerConnector(Map<String, String> variables, Timekeeper time) {
-            this.variables = variables;
-            this.time = time;
+            instance = new LazyProcess(() -> new ClientProcess(program.apply(variables), deadline, time));
         }
 
         @Override
-        public synchronized CompletionStage<RegisterReply> send(RegisterRequest request) {
-            if (closed) {
-                return CompletableFuture.completedFuture(
-                        RegisterReply.of(Reply.fail("not sent: the client was stopped")));
-            }
-            if (process == null) {
-                process = new ClientProcess(program.apply(variables), deadline, time);
-            }
+        public CompletionStage<RegisterReply> send(RegisterRequest request) {
+            return instance.ask(process -> ask(process, request), RegisterReply::of);
+        }
+
+        private static CompletableFuture<RegisterReply> ask(ClientProcess process, RegisterRequest request) {
             var line =
                     switch (request.function()) {
                         case READ, FINAL_READ -> process.ask(ClientProcess.GET, request.key());
@@ -92,14 +86,7 @@ final class ContainerRegisters extends RegisterClient {
 
         @Override
         public void close() {
-            ClientProcess started;
-            synchronized (this) {
-                closed = true;
-                started = process;
-            }
-            if (started != null) {
-                started.close();
-            }
+            instance.close();
         }
     }
 

@@ -200,7 +200,9 @@ record ManifestTargets(
     }
 
     private Optional<Yaml> service(TargetSpec target) {
-        return model(target).named("Service", target.name(), "").filter(any -> target.role() == TargetRole.SERVICE);
+        return target.role() == TargetRole.SERVICE
+                ? model(target).named("Service", target.name(), "")
+                : Optional.empty();
     }
 
     private ManifestModel model(TargetSpec target) {

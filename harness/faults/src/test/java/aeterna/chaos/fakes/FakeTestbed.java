@@ -2,8 +2,6 @@ package aeterna.chaos.fakes;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.Machines;
-import aeterna.chaos.cluster.NodeResidue;
-import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
@@ -24,7 +22,7 @@ import java.util.function.Supplier;
  */
 public record FakeTestbed(
         Machines machines, Set<Capability> capabilities, Supplier<String> strange, Supplier<Cluster> connect)
-        implements Testbed {
+        implements QuietTestbed {
     /** One that is ours. */
     public FakeTestbed(Machines machines, Set<Capability> capabilities) {
         this(machines, capabilities, () -> "");
@@ -38,16 +36,6 @@ public record FakeTestbed(
     }
 
     @Override
-    public String name() {
-        return "fake";
-    }
-
-    @Override
-    public String provider() {
-        return "fake";
-    }
-
-    @Override
     public Topology topology() {
         var nodes = new ArrayList<Node>();
         nodes.add(new Node("node-0", Node.NodeRole.CONTROL_PLANE, Map.of(), List.of()));
@@ -55,11 +43,6 @@ public record FakeTestbed(
                 .forEach(machine -> nodes.add(
                         new Node(machine.node(), Node.NodeRole.WORKER, Map.of(Zone.LABEL, "zone-a"), List.of())));
         return new Topology("fake", 6443, nodes, List.of());
-    }
-
-    @Override
-    public boolean disposable() {
-        return true;
     }
 
     @Override
@@ -75,15 +58,7 @@ public record FakeTestbed(
     }
 
     @Override
-    public NodeResidue nodeResidue() {
-        return List::of;
-    }
-
-    @Override
     public Path kubeconfig() {
         throw new UnsupportedOperationException();
     }
-
-    @Override
-    public void close() {}
 }

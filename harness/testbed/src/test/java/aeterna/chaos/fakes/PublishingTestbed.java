@@ -3,7 +3,6 @@ package aeterna.chaos.fakes;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
-import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.PortMapping;
 import aeterna.chaos.model.Topology;
@@ -16,7 +15,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** A testbed of such a cluster and those machines, which publishes all ports. */
-record PublishingTestbed(FakeCluster cluster, Machines machines) implements Testbed {
+record PublishingTestbed(FakeCluster cluster, Machines machines) implements QuietTestbed {
     private static final Topology TOPOLOGY = new Topology(
             "fake",
             6443,
@@ -29,32 +28,14 @@ record PublishingTestbed(FakeCluster cluster, Machines machines) implements Test
                     .toList());
 
     @Override
-    public String name() {
-        return "fake";
-    }
-
-    @Override
-    public String provider() {
-        return "fake";
-    }
-
-    @Override
     public Topology topology() {
         return TOPOLOGY;
-    }
-
-    @Override
-    public boolean disposable() {
-        return true;
     }
 
     @Override
     public PodProcesses podProcesses() {
         return cluster;
     }
-
-    @Override
-    public void verifyIdentity() {}
 
     @Override
     public NodeResidue nodeResidue() {
@@ -70,7 +51,4 @@ record PublishingTestbed(FakeCluster cluster, Machines machines) implements Test
     public Path kubeconfig() {
         return cluster.kubeconfig;
     }
-
-    @Override
-    public void close() {}
 }

@@ -4,12 +4,10 @@ import aeterna.chaos.cluster.Clocks;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.Machines;
-import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
 import aeterna.chaos.cluster.PodSocket;
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.Strain;
-import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.Traffic;
 import aeterna.chaos.cluster.Volumes;
 import aeterna.chaos.model.Topology;
@@ -20,25 +18,11 @@ import java.util.List;
 import java.util.Set;
 
 /** A testbed that can do everything with a world. */
-record WorldTestbed(FakeWorld world) implements Testbed {
-    @Override
-    public String name() {
-        return "fake";
-    }
-
-    @Override
-    public String provider() {
-        return "fake";
-    }
+record WorldTestbed(FakeWorld world) implements QuietTestbed {
 
     @Override
     public Topology topology() {
         return world.topology();
-    }
-
-    @Override
-    public boolean disposable() {
-        return true;
     }
 
     @Override
@@ -87,14 +71,6 @@ record WorldTestbed(FakeWorld world) implements Testbed {
     }
 
     @Override
-    public NodeResidue nodeResidue() {
-        return List::of;
-    }
-
-    @Override
-    public void verifyIdentity() {}
-
-    @Override
     public Set<Capability> capabilities() {
         return world.capabilities;
     }
@@ -103,9 +79,6 @@ record WorldTestbed(FakeWorld world) implements Testbed {
     public Path kubeconfig() {
         return world.kubeconfig;
     }
-
-    @Override
-    public void close() {}
 
     @Override
     public List<PodSocket> sockets(Collection<String> nodes) {

@@ -26,9 +26,11 @@ record InjectedLatency(Facts facts) {
     Optional<FoundCause> cause(Duration limit) {
         var undisturbed = facts.workloads.stream()
                 .allMatch(workload -> facts.reduced(workload).isEmpty());
+        if (!undisturbed) {
+            return Optional.empty();
+        }
         return facts.injected()
                 .latency()
-                .filter(any -> undisturbed)
                 .flatMap(delay -> facts.history.externalClients().stream()
                         .map(client -> slowerThan(limit, client))
                         .filter(slow -> !slow.bad().isEmpty())

@@ -1,6 +1,5 @@
 package aeterna.chaos.workload.transaction;
 
-import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.TransactionReply;
 import aeterna.chaos.client.TransactionRequest;
 import aeterna.chaos.client.TransactionStore;
@@ -9,6 +8,7 @@ import aeterna.chaos.model.MicroOp;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.process.ClientProcess;
+import aeterna.chaos.workload.process.LazyProcess;
 import aeterna.chaos.workload.process.OperationLine;
 import java.time.Duration;
 import java.util.List;
@@ -43,42 +43,28 @@ record ContainerTransactions(UserProgram program, Timekeeper time) implements Tr
     }
 
     private final class ContainerTransactionSession implements TransactionSession {
-        private final Duration deadline;
-        private ClientProcess process;
+        private final LazyProcess instance;
         private long requests;
-        private boolean closed;
 
         ContainerTransactionSession(Duration deadline) {
-            this.deadline = deadline;
+            instance = new LazyProcess(() -> new ClientProcess(program, deadline, time));
         }
 
         @Override
         public synchronized CompletableFuture<TransactionReply> run(TransactionRequest request) {
-            if (closed) {
-                return CompletableFuture.completedFuture(
-                        TransactionReply.of(Reply.fail("not sent: the client was stopped")));
-            }
-            if (process == null) {
-                process = new ClientProcess(program, deadline, time);
-            }
             requests++;
             var words = Stream.concat(
                     Stream.of(request.isolation().code()),
                     request.ops().stream().map(op -> word(request, op)));
-            return process.ask(ClientProcess.TXN, "t" + requests, words.toList())
-                    .thenApply(line -> reply(request, line));
+            return instance.ask(
+                    process -> process.ask(ClientProcess.TXN, "t" + requests, words.toList())
+                            .thenApply(line -> reply(request, line)),
+                    TransactionReply::of);
         }
 
         @Override
         public void close() {
-            ClientProcess started;
-            synchronized (this) {
-                closed = true;
-                started = process;
-            }
-            if (started != null) {
-                started.close();
-            }
+            instance.close();
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -67,8 +68,10 @@ final class NodeLabelPlan {
 
     private boolean assignOne(NodeSelection selection, List<Worker> workers) {
         for (var worker : workers) {
-            var labels =
-                    labelled(selection, worker).filter(any -> !worker.serves().contains(selection));
+            if (worker.serves().contains(selection)) {
+                continue;
+            }
+            var labels = labelled(selection, worker);
             if (labels.isPresent()) {
                 worker.labels().putAll(labels.orElseThrow());
                 worker.serves().add(selection);
@@ -92,18 +95,23 @@ final class NodeLabelPlan {
 
     private Map<String, String> labelled(List<NodeRequirement> term, Map<String, String> before) {
         var labels = new HashMap<>(before);
-        term.stream()
-                .filter(this::isSupplied)
-                .forEach(needed -> term.stream()
-                        .filter(one -> one.key().equals(needed.key()))
-                        .flatMap(one -> one.candidates().stream())
-                        .filter(value -> term.stream()
-                                .allMatch(one ->
-                                        !one.key().equals(needed.key()) || one.matches(Map.of(one.key(), value))))
-                        // A value that another selection requires keeps the number of pools low.
-                        .min(Comparator.comparing(value -> !isRequired(needed.key(), value)))
-                        .ifPresent(value -> labels.putIfAbsent(needed.key(), value)));
+        for (var needed : term) {
+            if (isSupplied(needed)) {
+                value(needed.key(), term).ifPresent(value -> labels.putIfAbsent(needed.key(), value));
+            }
+        }
         return labels;
+    }
+
+    /** A value that meets all of the term's conditions on that label. */
+    private Optional<String> value(String key, List<NodeRequirement> term) {
+        var conditions = term.stream().filter(one -> one.key().equals(key)).toList();
+        Predicate<String> meetsAll = value -> conditions.stream().allMatch(one -> one.matches(Map.of(key, value)));
+        return conditions.stream()
+                .flatMap(one -> one.candidates().stream())
+                .filter(meetsAll)
+                // A value that another selection requires keeps the number of pools low.
+                .min(Comparator.comparing(value -> !isRequired(key, value)));
     }
 
     private boolean isRequired(String key, String value) {
