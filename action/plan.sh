@@ -75,7 +75,7 @@ elif [ "$INPUT_GATE" = true ]; then
 fi
 while read -r argument; do
   case ${argument%%[= ]*} in
-    --reports | --resume | --into | --shard | --merge | --name | --gate | --baseline | --against | --budget)
+    --reports | --resume | --shard | --merge | --name | --gate | --baseline | --against | --budget)
       refuse "The action sets ${argument%%[= ]*} itself. Remove it from the input arguments, and see docs/guides/github-actions.md for the other inputs."
       ;;
   esac

@@ -174,8 +174,7 @@ class MainTest {
     }
 
     @Test
-    void earlierSpellingsWorkAndAreHidden() {
-        assertThat(real("help run")).contains("--resume", "--flavor").doesNotContain("--into", "--flavour");
+    void documentedSpellingsMeanTheSame() {
         assertThat(real("list flavours")).isEqualTo(real("list flavors"));
         assertThat(FaultCatalog.named("loss,packet-loss")).containsExactly("packet-loss", "packet-loss");
     }
@@ -214,8 +213,7 @@ class MainTest {
                 "the fault lose-volume is not available: it needs a pod of a StatefulSet or an operator",
                 "`./chaos list faults`",
                 "run " + WEBSITE + " --faults lose-volume");
-        assertRefused(
-                "--into is the earlier spelling of --resume", "Specify only --resume.", "run --into a --resume b");
+
         assertRefused(
                 "--try-fix patches the manifests of a custom stack", "Specify --stack FILE.", "run smoke --try-fix");
         assertRefused(

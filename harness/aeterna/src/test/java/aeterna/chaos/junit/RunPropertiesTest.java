@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -62,7 +61,7 @@ class RunPropertiesTest {
     }
 
     @Test
-    void earlierAndCurrentPropertiesMeanTheSame(@TempDir Path reports) {
+    void bothSpellingsOfTheFlavorPropertyMeanTheSame() {
         for (var prefix : List.of("chaos.flavor.", "chaos.flavour.")) {
             var properties = new Properties();
             properties.setProperty(prefix + "opal", "real");
@@ -71,12 +70,6 @@ class RunPropertiesTest {
                             .flavours()
                             .flavours())
                     .containsEntry("opal", "real");
-        }
-        for (var name : List.of("chaos.resume", "chaos.into")) {
-            var properties = new Properties();
-            properties.putAll(Map.of(name, "earlier-run", "chaos.reports", reports.toString()));
-            assertThatThrownBy(() -> RunProperties.request(properties, List.of()))
-                    .hasMessageContaining("earlier-run");
         }
     }
 
@@ -176,11 +169,11 @@ class RunPropertiesTest {
                 Files.createDirectories(folder.resolve("reports/run-1")).resolve("history.jsonl"), "");
         var properties = new Properties();
         properties.setProperty("chaos.home", folder.toString());
-        properties.setProperty("chaos.into", "run-1");
+        properties.setProperty("chaos.resume", "run-1");
         var request = RunProperties.request(properties, List.of());
         assertThat(request.home()).isEqualTo(folder);
         assertThat(request.report().into()).contains(new RunDirectory(folder.resolve("reports/run-1")));
-        properties.setProperty("chaos.into", "run-2");
+        properties.setProperty("chaos.resume", "run-2");
         assertThatThrownBy(() -> RunProperties.request(properties, List.of()))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("there is no run 'run-2'");

@@ -73,15 +73,10 @@ class RunCommandTest {
                         "two-zones"),
                 fills("--timers=stock", request -> request.testbed().timers().name(), "stock"),
                 fills("--image-source=offline", RunRequest::images, ImageMode.OFFLINE),
-                fills("--images=offline", RunRequest::images, ImageMode.OFFLINE),
                 fills(
                         "--profile=as-documented",
                         request -> request.stack().profile().name(),
                         "as-documented"),
-                fills(
-                        "--flavour=opal=real",
-                        request -> request.stack().flavours().flavours().get("opal"),
-                        "real"),
                 fills(
                         "--image=qdrant=q:1",
                         request -> request.stack().flavours().images().get("qdrant"),
@@ -169,10 +164,9 @@ class RunCommandTest {
                 .containsExactly("roll-out[web]", "packet-loss");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--resume", "--into"})
-    void bothSpellingsNameTheRunToResume(String option, @TempDir Path reports) {
-        assertThatThrownBy(() -> request("--reports=" + reports, option, "earlier-run"))
+    @Test
+    void anUnknownRunCannotBeResumed(@TempDir Path reports) {
+        assertThatThrownBy(() -> request("--reports=" + reports, "--resume", "earlier-run"))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("earlier-run");
     }
@@ -185,7 +179,7 @@ class RunCommandTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         held.addAll(BESIDE);
         // That it must be a run that is there is held where runs are made for a test.
-        held.addAll(List.of("--resume", "--into"));
+        held.add("--resume");
         // Each needs another option, and has a test of its own.
         held.addAll(
                 List.of("--trial-budget", "--against-image", "--try-fix", "--values", "--against-values", "--upgrade"));

@@ -1,29 +1,20 @@
 package aeterna.chaos.format;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * How a {@link RunOption} is written.
  *
  * @param name such as {@code --heal-after}
  * @param label what the help calls its value
- * @param earlierName its name in an earlier release; empty if it had no other
  * @param property such as {@code chaos.healAfter}; empty if it has none
  * @param usual its default; empty if it has none
  * @param isAdvanced whether only the full help describes it
  */
 public record OptionForm(
-        String name,
-        Kind kind,
-        String label,
-        String earlierName,
-        String property,
-        String usual,
-        boolean isAdvanced,
-        Suggested repeated) {
+        String name, Kind kind, String label, String property, String usual, boolean isAdvanced, Suggested repeated) {
+
     private static final String PREFIX = "chaos.";
     private static final Pattern WORD = Pattern.compile("-(\\w)");
 
@@ -62,7 +53,7 @@ public record OptionForm(
     }
 
     private static OptionForm of(String name, Kind kind, String label) {
-        return new OptionForm(name, kind, label, "", propertyOf(name), "", false, Suggested.NEVER);
+        return new OptionForm(name, kind, label, propertyOf(name), "", false, Suggested.NEVER);
     }
 
     private static String propertyOf(String name) {
@@ -71,40 +62,23 @@ public record OptionForm(
                         .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
     }
 
-    OptionForm formerly(String earlier) {
-        return new OptionForm(name, kind, label, earlier, property, usual, isAdvanced, repeated);
-    }
-
     OptionForm asProperty(String other) {
-        return new OptionForm(name, kind, label, earlierName, PREFIX + other, usual, isAdvanced, repeated);
+        return new OptionForm(name, kind, label, PREFIX + other, usual, isAdvanced, repeated);
     }
 
     OptionForm withoutProperty() {
-        return new OptionForm(name, kind, label, earlierName, "", usual, isAdvanced, repeated);
+        return new OptionForm(name, kind, label, "", usual, isAdvanced, repeated);
     }
 
     OptionForm byDefault(String value) {
-        return new OptionForm(name, kind, label, earlierName, property, value, isAdvanced, repeated);
+        return new OptionForm(name, kind, label, property, value, isAdvanced, repeated);
     }
 
     OptionForm advanced() {
-        return new OptionForm(name, kind, label, earlierName, property, usual, true, repeated);
+        return new OptionForm(name, kind, label, property, usual, true, repeated);
     }
 
     OptionForm repeatedIn(Suggested commands) {
-        return new OptionForm(name, kind, label, earlierName, property, usual, isAdvanced, commands);
-    }
-
-    /** The current name, and then any earlier one. */
-    public List<String> names() {
-        return earlierName.isEmpty() ? List.of(name) : List.of(name, earlierName);
-    }
-
-    /** The current property, and then that of any earlier name. */
-    List<String> properties() {
-        return Stream.concat(Stream.of(property), names().stream().skip(1).map(OptionForm::propertyOf))
-                .filter(any -> !property.isEmpty())
-                .distinct()
-                .toList();
+        return new OptionForm(name, kind, label, property, usual, isAdvanced, commands);
     }
 }

@@ -25,7 +25,7 @@ public enum RunOption {
                     + " list faults)."),
     RESUME(
             HelpSection.SELECTION,
-            text("--resume", "RUN").formerly("--into"),
+            text("--resume", "RUN"),
             "Resume a run; 'latest' is the most recent one. Experiments with a verdict other than VOID are"
                     + " skipped, and the report covers all parts."),
     DRY_RUN(
@@ -167,7 +167,6 @@ public enum RunOption {
             HelpSection.TESTBED,
             text("--image-source", "MODE")
                     .advanced()
-                    .formerly("--images")
                     .asProperty("images")
                     .byDefault("auto")
                     .repeatedIn(UP_AND_RUN),
@@ -212,10 +211,7 @@ public enum RunOption {
             "The configuration of the built-in stack: a file in stack/profiles/ (default: recommended)."),
     FLAVOR(
             HelpSection.BUILT_IN_STACK,
-            pairs("--flavor", "COMPONENT=FLAVOR")
-                    .advanced()
-                    .formerly("--flavour")
-                    .repeatedIn(UP_AND_RUN),
+            pairs("--flavor", "COMPONENT=FLAVOR").advanced().repeatedIn(UP_AND_RUN),
             "The source of a component's images: real (upstream image), offline (locally built image or"
                     + " substitute) or auto. See ./chaos list flavors."),
     OPERATOR(

@@ -6,7 +6,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -67,19 +66,15 @@ public record RunOptions(Map<RunOption, List<String>> commandLine, Properties pr
 
     /** The values of an option that can be repeated. */
     public List<String> list(RunOption option) {
-        return commandLine.getOrDefault(
-                option,
-                option.form().properties().stream()
-                        .map(properties::getProperty)
-                        .filter(Objects::nonNull)
-                        .limit(1)
-                        .toList());
+        var property = option.form().property();
+        var value = property.isEmpty() ? null : properties.getProperty(property);
+        return commandLine.getOrDefault(option, value == null ? List.of() : List.of(value));
     }
 
     /** The values by their keys. */
     public Map<String, String> pairs(RunOption option) {
         var pairs = new TreeMap<String, String>();
-        for (var property : option.form().properties()) {
+        for (var property : propertiesOf(option)) {
             var prefix = property + ".";
             properties.stringPropertyNames().stream()
                     .filter(name -> name.startsWith(prefix))
@@ -89,6 +84,15 @@ public record RunOptions(Map<RunOption, List<String>> commandLine, Properties pr
                 .map(pair -> pair.split("=", 2))
                 .forEach(pair -> pairs.put(pair[0], pair[1]));
         return pairs;
+    }
+
+    /** The manual of version 1.2.0 has both spellings of {@code chaos.flavor}. */
+    private static List<String> propertiesOf(RunOption option) {
+        var property = option.form().property();
+        if (option == RunOption.FLAVOR) {
+            return List.of(property, "chaos.flavour");
+        }
+        return property.isEmpty() ? List.of() : List.of(property);
     }
 
     /** The values that a suggested command repeats, without defaults. */

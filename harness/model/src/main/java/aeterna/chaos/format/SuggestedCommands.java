@@ -61,10 +61,7 @@ public record SuggestedCommands(String launcher, List<String> options) {
     private static final Pattern USAGE = Pattern.compile(":| (has no|takes no|--help|\\[)");
 
     public SuggestedCommands {
-        // A message may set this option, and must then replace the user's value under either name.
-        options = options.stream()
-                .map(option -> option.replaceFirst("^--images=", "--image-source="))
-                .toList();
+        options = List.copyOf(options);
     }
 
     /** The testbed's name comes first. */
@@ -73,7 +70,7 @@ public record SuggestedCommands(String launcher, List<String> options) {
                 .sorted(Comparator.comparing(option -> option != RunOption.NAME))
                 .map(RunOption::form)
                 .filter(form -> form.repeated() == commands)
-                .flatMap(form -> form.names().stream())
+                .map(OptionForm::name)
                 .collect(Collectors.joining(" "));
     }
 

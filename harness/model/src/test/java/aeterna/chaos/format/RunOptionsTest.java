@@ -17,9 +17,16 @@ class RunOptionsTest {
     }
 
     @Test
-    void theCommandLineComesBeforeAPropertyAndThatBeforeAnEarlierOne() {
+    void theCommandLineComesBeforeAProperty() {
         var options = of(Map.of(
-                "chaos.into", "a", "chaos.flavour.api", "real", "chaos.flavour.db", "real", "chaos.flavor.db", "auto"));
+                "chaos.resume",
+                "a",
+                "chaos.flavour.api",
+                "real",
+                "chaos.flavour.db",
+                "real",
+                "chaos.flavor.db",
+                "auto"));
         assertThat(options.text(RunOption.RESUME)).isEqualTo("a");
         assertThat(options.with(RunOption.RESUME, "b").text(RunOption.RESUME)).isEqualTo("b");
         assertThat(options.pairs(RunOption.FLAVOR)).isEqualTo(Map.of("api", "real", "db", "auto"));

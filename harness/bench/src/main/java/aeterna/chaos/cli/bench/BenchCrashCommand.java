@@ -133,7 +133,6 @@ final class BenchCrashCommand extends Benchmark {
         };
     }
 
-    /** The relocation modules have no parent that would make Failsafe skip them. */
     private Invocation maven() {
         return Invocation.of(
                 "mvn",

@@ -1,16 +1,12 @@
 package aeterna.chaos.cli.options;
 
-import aeterna.chaos.format.OptionForm;
 import aeterna.chaos.format.RunOption;
 import aeterna.chaos.format.RunOptions;
-import aeterna.chaos.model.Problem;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -38,37 +34,24 @@ public abstract class DeclaredOptions {
 
     static void declare(RunOption option, CommandSpec command) {
         var form = option.form();
-        for (var name : form.names()) {
-            var builder = OptionSpec.builder(name)
-                    .description(option.help().replace("%", "%%"))
-                    .paramLabel(form.label())
-                    .hidden(!name.equals(form.name()));
-            var typed =
-                    switch (form.kind()) {
-                        case FLAG -> builder.type(Boolean.class).negatable(Boolean.parseBoolean(form.usual()));
-                        case TEXT -> builder.type(String.class);
-                        case LIST -> builder.type(List.class).auxiliaryTypes(String.class);
-                        case PAIRS -> builder.type(Map.class).auxiliaryTypes(String.class, String.class);
-                    };
-            command.addOption(typed.build());
-        }
+        var builder = OptionSpec.builder(form.name())
+                .description(option.help().replace("%", "%%"))
+                .paramLabel(form.label());
+        var typed =
+                switch (form.kind()) {
+                    case FLAG -> builder.type(Boolean.class).negatable(Boolean.parseBoolean(form.usual()));
+                    case TEXT -> builder.type(String.class);
+                    case LIST -> builder.type(List.class).auxiliaryTypes(String.class);
+                    case PAIRS -> builder.type(Map.class).auxiliaryTypes(String.class, String.class);
+                };
+        command.addOption(typed.build());
     }
 
     static RunOptions valuesIn(CommandSpec command) {
         var given = new EnumMap<RunOption, List<String>>(RunOption.class);
         for (var option : RunOption.values()) {
-            var form = option.form();
-            var values = new ArrayList<String>();
-            // The earlier name comes first, so that a key of the current one replaces its own.
-            Stream.of(form.earlierName(), form.name())
-                    .filter(name -> command.optionsMap().containsKey(name))
-                    .forEach(
-                            name -> values.addAll(texts(command.findOption(name).getValue())));
-            if (form.kind() == OptionForm.Kind.TEXT && Set.copyOf(values).size() > 1) {
-                throw new Problem(
-                        form.earlierName() + " is the earlier spelling of " + form.name(),
-                        "Specify only " + form.name() + ".");
-            }
+            var declared = command.optionsMap().get(option.form().name());
+            var values = declared == null ? List.<String>of() : texts(declared.getValue());
             if (!values.isEmpty()) {
                 given.put(option, values);
             }

@@ -107,8 +107,8 @@ class AuditManifestsCommandTest {
         "--topology two-zone, unknown topology 'two-zone', Did you mean two-zones?",
         "--timers tunned, unknown node timers 'tunned', Did you mean tuned?",
         "--image-source reel, unknown image mode 'reel', Did you mean real?",
-        "--flavour postgress=real, component 'postgress', Did you mean postgres?",
-        "--flavour postgres=reel, unknown flavour 'reel' for postgres, Did you mean real?",
+        "--flavor postgress=real, component 'postgress', Did you mean postgres?",
+        "--flavor postgres=reel, unknown flavour 'reel' for postgres, Did you mean real?",
         "--flavor postgres, value for option '--flavor', --help shows",
         "--image postgress=a:1, unknown upstream image 'postgress', Did you mean postgres?",
         "--operator postgres=no/such.yaml, no/such.yaml, URL"

@@ -96,15 +96,15 @@ class ShardOptionTest {
         assertThat(ShardSet.read(List.of(result.folder().path())).incomplete())
                 .containsExactly("shard 1/2 is missing, with " + one.get(0));
         assertThatThrownBy(() -> ShardProgress.finishIdle(
-                        run("--shard=3/3", reports(), "--into=latest").request(one), time, stream::println))
+                        run("--shard=3/3", reports(), "--resume=latest").request(one), time, stream::println))
                 .hasMessageEndingWith("is shard 2/2, and this run is shard 3/3");
         var other = Catalogue.onClassPath().chosen(List.of()).subList(1, 2);
         assertThatThrownBy(() -> ShardProgress.finishIdle(
-                        run("--shard=2/2", reports(), "--into=latest").request(other), time, stream::println))
+                        run("--shard=2/2", reports(), "--resume=latest").request(other), time, stream::println))
                 .hasMessageEndingWith("is a shard of another selection");
         Files.writeString(result.folder().merge(), "{}");
         assertThatThrownBy(() -> ShardProgress.finishIdle(
-                        run("--shard=2/2", reports(), "--into=latest").request(one), time, stream::println))
+                        run("--shard=2/2", reports(), "--resume=latest").request(one), time, stream::println))
                 .hasMessageEndingWith("was merged from shards and cannot be resumed");
     }
 
