@@ -46,6 +46,13 @@ public final class Clients implements Workload {
     /** The default request timeout. */
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(2);
 
+    /**
+     * Linux keeps the port of a closed connection for a minute, and has about 28,000 ports. At this interval, a client's new connections
+     * for reads and writes take 24,000.
+     */
+    @API(status = INTERNAL)
+    public static final Duration SHORTEST_INTERVAL = Duration.ofMillis(5);
+
     /** Allows for requests that are past their deadline but still hold a connection, even at a low request rate. */
     private static final int LEAST_CAP = 24;
 
@@ -91,9 +98,12 @@ public final class Clients implements Workload {
                 Optional.empty());
     }
 
-    /** Sets the request interval of each client. A shorter interval measures outages more precisely. */
+    /** Sets the request interval of each client, at least 5 ms. A shorter interval measures outages more precisely. */
     public Clients every(Duration time) {
-        requirePositive("request interval", time);
+        if (time.compareTo(SHORTEST_INTERVAL) < 0) {
+            throw new IllegalArgumentException("the request interval of a client must be at least " + SHORTEST_INTERVAL.toMillis()
+                    + " ms, because its new connections would otherwise use up the local ports");
+        }
         return spaced(connection -> time);
     }
 

@@ -46,7 +46,7 @@ public final class Reads {
         return new ScaleOutSurge(
                 workload,
                 mostlyReusing(endpoint, spacing),
-                (number, interval) -> from(endpoint).every(interval).reusing(number));
+                (number, interval) -> from(endpoint).spaced(connection -> interval).reusing(number));
     }
 
     /**
@@ -59,7 +59,7 @@ public final class Reads {
         return new Rising(
                 wave -> wave == 1
                         ? mostlyReusing(endpoint, spacing)
-                        : from(endpoint).every(spacing).reusing(wave),
+                        : from(endpoint).spaced(connection -> spacing).reusing(wave),
                 MOST_WAVES,
                 untouched);
     }

@@ -30,17 +30,13 @@ public final class ClientSection {
     /** An outage shorter than the deadline shows only as slow responses, and every request may hold a thread for that long. */
     private static final Duration MAX_DEADLINE = Duration.ofSeconds(30);
 
-    /**
-     * Linux keeps the port of a closed connection for a minute, and has about 28,000 ports. At this interval, a client's new connections
-     * for reads and writes take 24,000.
-     */
-    private static final Duration MIN_EVERY = Duration.ofMillis(5);
+    
 
     /** The default resolves an outage of a second, and is light enough for two CPUs. */
     static final Key<Duration> EVERY = Key.optional(
                     "every",
                     ValueType.duration(),
-                    "The interval between requests; at least " + MIN_EVERY.toMillis() + " ms."
+                    "The interval between requests; at least " + Clients.SHORTEST_INTERVAL.toMillis() + " ms."
                             + " A client sends two such streams: one opens a new connection for each request, and one"
                             + " reuses connections. A long deadline raises the default, and so does a host that is short of CPUs.")
             .withDefault("100ms");
@@ -250,12 +246,12 @@ public final class ClientSection {
     /** A stated deadline means that responses may take that long, so all requests that start meanwhile must fit under the cap. */
     private static Duration every(Arguments client, ClientProtocol protocol, Duration deadline) {
         var every = client.get(EVERY);
-        if (every.compareTo(MIN_EVERY) < 0) {
+        if (every.compareTo(Clients.SHORTEST_INTERVAL) < 0) {
             throw client.problem(
                     EVERY,
                     "the harness cannot send a request every "
                             + client.place(EVERY).text() + ", because the new connections would use up the local ports",
-                    "Use every: " + MIN_EVERY.toMillis()
+                    "Use every: " + Clients.SHORTEST_INTERVAL.toMillis()
                             + "ms or more. For more traffic, add 'load' (docs/guides/load-and-checks.md).");
         }
         var cap = protocol.features().contains(Feature.LIMITED_CONNECTIONS)
