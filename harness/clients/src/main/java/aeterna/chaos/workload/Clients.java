@@ -101,8 +101,9 @@ public final class Clients implements Workload {
     /** Sets the request interval of each client, at least 5 ms. A shorter interval measures outages more precisely. */
     public Clients every(Duration time) {
         if (time.compareTo(SHORTEST_INTERVAL) < 0) {
-            throw new IllegalArgumentException("the request interval of a client must be at least " + SHORTEST_INTERVAL.toMillis()
-                    + " ms, because its new connections would otherwise use up the local ports");
+            throw new IllegalArgumentException(
+                    "the request interval of a client must be at least " + SHORTEST_INTERVAL.toMillis()
+                            + " ms, because its new connections would otherwise use up the local ports");
         }
         return spaced(connection -> time);
     }

@@ -46,7 +46,8 @@ public final class Reads {
         return new ScaleOutSurge(
                 workload,
                 mostlyReusing(endpoint, spacing),
-                (number, interval) -> from(endpoint).spaced(connection -> interval).reusing(number));
+                (number, interval) ->
+                        from(endpoint).spaced(connection -> interval).reusing(number));
     }
 
     /**

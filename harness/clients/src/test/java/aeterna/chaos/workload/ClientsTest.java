@@ -108,7 +108,8 @@ class ClientsTest {
         assertThatThrownBy(() -> Reads.from(web).latencyLimit(ofSeconds(3)))
                 .hasMessageContaining("exceeds its deadline of 2 s");
         assertThatThrownBy(() -> Reads.from(web).deadline(Duration.ZERO)).hasMessageContaining("must be above zero");
-assertThatThrownBy(() -> Reads.from(web).every(Duration.ofMillis(4))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Reads.from(web).every(Duration.ofMillis(4)))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

@@ -11,6 +11,7 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
@@ -69,10 +70,14 @@ final class RunningFault implements FaultInProgress {
 
     /** Verifies the cluster's identity before the injection. */
     void verifyIdentity() throws Exception {
-        time.within(experiment.timeout(), () -> {
-            testbed.verifyIdentity();
-            return true;
-        });
+        try {
+            time.within(experiment.timeout(), () -> {
+                testbed.verifyIdentity();
+                return true;
+            });
+        } catch (Problem foreign) {
+            throw new InconclusiveException(Reason.REFUSED, "refused: " + foreign.getMessage(), foreign);
+        }
     }
 
     @Override
@@ -108,7 +113,14 @@ final class RunningFault implements FaultInProgress {
     @Override
     public void inject() throws Exception {
         requireUntouched(sight(), recorder);
-        announce();
+        try {
+            announce();
+        } catch (Problem unwritable) {
+            // Any other problem before the injection means that the fault is not applicable, which an expectation can
+            // accept.
+            throw new InconclusiveException(
+                    Reason.HARNESS_ERROR, "the rollback could not be stored: " + unwritable.getMessage(), unwritable);
+        }
         if (preparedFault instanceof PreparedUpgrade) {
             recorder.record(new ReleaseEvent.UpgradeBegan(time.nanos()));
         }

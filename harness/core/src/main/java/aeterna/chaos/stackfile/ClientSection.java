@@ -30,8 +30,6 @@ public final class ClientSection {
     /** An outage shorter than the deadline shows only as slow responses, and every request may hold a thread for that long. */
     private static final Duration MAX_DEADLINE = Duration.ofSeconds(30);
 
-    
-
     /** The default resolves an outage of a second, and is light enough for two CPUs. */
     static final Key<Duration> EVERY = Key.optional(
                     "every",

@@ -246,7 +246,7 @@ class NothingProvenTest extends RunnerRig {
             assertThat(folder.resolve("journal.jsonl").toFile().mkdir()).isTrue();
         });
         // Healing cannot read the journal either: that is told and replaces nothing.
-        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.NOT_APPLICABLE);
+        assertVoid(runVoid(rig.experiment().inject(rig.fault.untilServed())), Reason.HARNESS_ERROR);
         assertThat(rig.fault.injected()).isFalse();
         assertThat(rig.machines.acts()).isEmpty();
     }
@@ -285,7 +285,7 @@ class NothingProvenTest extends RunnerRig {
         rig.strange = "the API server that answers is not this testbed's";
         var result = run(rig.experiment()
                 .inject(rig.fault.freezing(rig.machines, "node-1").untilServed()));
-        assertVoid(result, Reason.NOT_APPLICABLE);
+        assertVoid(result, Reason.REFUSED);
         assertThat(rig.machines.acts()).isEmpty();
         assertThat(rig.journal.open("fake")).isEmpty();
     }
