@@ -1,4 +1,5 @@
-# A Spring Boot application with a login. docs/guides/spring-boot.md shows how to build its image. The experiment is HELD.
+# A Spring Boot application with a login. The experiment is HELD.
+# Build its image first: mvn package && docker build --tag example-notes:dev .
 stack: notes
 deploy: [notes.yaml]
 clients:

@@ -27,7 +27,7 @@ class LinksTest {
         for (var page : pages) {
             brokenLinks(page).forEach(link -> broken.add(page + ": " + link));
         }
-        assertThat(pages).contains(Path.of("docs/start/tutorial.md"), Path.of("docs/decisions/faults.md"));
+        assertThat(pages).contains(Path.of("docs/start/tutorial.md"), Path.of("docs/project/design.md"));
         assertThat(broken).isEmpty();
     }
 

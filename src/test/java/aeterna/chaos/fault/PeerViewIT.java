@@ -72,7 +72,7 @@ class PeerViewIT {
         var busybox = images.get("busybox").reference();
         testbed.cluster().apply(manifests("client", 0, busybox));
         testbed.cluster().apply(manifests("server", 1, busybox));
-        var rows = Files.readAllLines(Path.of("docs/reference/faults.md")).stream()
+        var rows = Files.readAllLines(Path.of("docs/reference/fault-details.md")).stream()
                 .dropWhile(line -> !line.startsWith("| faults | idle |"))
                 .takeWhile(line -> line.startsWith("|"))
                 .skip(2)

@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
             "Creates the testbed and deploys the stack if necessary.",
             "After a safety violation, it deletes the stack's namespace and deploys it again, or replaces the testbed"
                     + " if that fails.",
-            "Each finding is saved as an experiment that ./chaos run --experiments FILE replays (docs/guides/exploring.md).",
+            "Each finding is saved as an experiment that ./chaos run --experiments FILE replays (docs/guides/experiments.md).",
             "Exit code: 0 nothing broke, 1 a finding, 2 usage or environment error, 3 no more schedules were HELD than"
                     + " VOID, or with --safety, the stack did not come back or little was tested."
         })

@@ -55,7 +55,7 @@ final class DraftDataClients {
                     keys.isPresent()
                             ? "  # It needs a Service that accepts writes, and secrets: {" + name
                                     + ": {username: USER, password: PASSWORD}}."
-                            : "  # See docs/guides/container-clients.md.");
+                            : "  # See docs/guides/custom-clients.md.");
             lines.add("  # " + name + ": {"
                     + keys.map(text -> text.formatted(address) + ", secret: " + name)
                             .orElse("image: IMAGE, command: [PROGRAM], service: " + YamlText.of(address))

@@ -89,7 +89,7 @@ public record ClientAddress(
                                 .anyMatch(one -> one.name().equals(scheme)))
                         .findFirst()
                         .map(other -> "For " + scheme + "://, use a client with the key '" + other.name() + "'.")
-                        .orElse("For " + scheme + "://, use a container client (docs/guides/container-clients.md).")
+                        .orElse("For " + scheme + "://, use a container client (docs/guides/custom-clients.md).")
                 + own;
     }
 

@@ -166,7 +166,7 @@ public final class ClientSection {
                 .collect(Collectors.toSet());
         var choice = "Specify one of " + String.join(", ", protocols.names())
                 + ", such as http: \"web:8080/\". For any other protocol, pass its jar with"
-                + " --extension (docs/guides/extending.md), or use a container client (docs/guides/container-clients.md).";
+                + " --extension (docs/guides/java.md), or use a container client (docs/guides/custom-clients.md).";
         var unknown =
                 value.keys().stream().filter(key -> !known.contains(key.text())).findFirst();
         if (unknown.isPresent()
@@ -250,7 +250,7 @@ public final class ClientSection {
                     "the harness cannot send a request every "
                             + client.place(EVERY).text() + ", because the new connections would use up the local ports",
                     "Use every: " + Clients.SHORTEST_INTERVAL.toMillis()
-                            + "ms or more. For more traffic, add 'load' (docs/guides/load-and-checks.md).");
+                            + "ms or more. For more traffic, add 'load' (docs/guides/custom-clients.md).");
         }
         var cap = protocol.features().contains(Feature.LIMITED_CONNECTIONS)
                 ? EndpointTraits.DATABASE_IN_PROBE

@@ -133,7 +133,7 @@ final class PromiseClients {
                     "'" + key + "' needs a " + ClientSection.protocolsWith(feature, ", ")
                             + " or container client, and '" + name.text() + "' is none",
                     capable.isEmpty()
-                            ? "Add such a client. For other protocols, see docs/guides/container-clients.md."
+                            ? "Add such a client. For other protocols, see docs/guides/custom-clients.md."
                             : "Name one of these clients: " + String.join(", ", capable) + ".");
         }
         return name.text();

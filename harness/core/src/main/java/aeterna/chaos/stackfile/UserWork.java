@@ -87,7 +87,7 @@ public record UserWork(List<ContainerClientSpec> clients, List<LoadSpec> loads, 
                 });
         if (!places.isEmpty()) {
             errors.throwIfAny(
-                    places.get(0).file(), "cannot run in an existing cluster", "See docs/guides/load-and-checks.md.");
+                    places.get(0).file(), "cannot run in an existing cluster", "See docs/guides/custom-clients.md.");
         }
     }
 

@@ -51,7 +51,7 @@ class UserWorkTest {
     void theExampleOnThePageIsValid(@TempDir Path directory) throws IOException {
         Files.createFile(directory.resolve("shop.js"));
         var work =
-                read(Files.readString(Path.of("docs/guides/load-and-checks.md")).split("```(yaml)?", -1)[1], directory);
+                read(Files.readString(Path.of("docs/guides/custom-clients.md")).split("```(yaml)?", -1)[1], directory);
 
         assertThat(work.images()).containsExactly("grafana/k6", "postgres:17");
         assertThat(work.promises()).extracting(Promise::id).containsExactly("check.balanced", "check.backlog");

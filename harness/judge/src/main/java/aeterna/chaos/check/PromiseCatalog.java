@@ -86,7 +86,7 @@ public final class PromiseCatalog {
                             PromiseKeys.aboutWrites(Promises.noRefusedWriteStored())),
             new PromiseReference(
                             "noDuplicateMessages",
-                            "A [queue](../guides/queues.md) redelivers a message only with the redelivered flag, or from the same"
+                            "A [queue](../guides/stores.md#queues) redelivers a message only with the redelivered flag, or from the same"
                                     + " offset.",
                             "The consumer stopped receiving")
                     .clientKey(
@@ -153,7 +153,7 @@ public final class PromiseCatalog {
                             forEachClient(PromiseContext::useRegister, Promises::linearizable)),
             new PromiseReference(
                             "isolation",
-                            "Transactions keep this [isolation level](../guides/transactions.md), and lose no committed append.",
+                            "Transactions keep this [isolation level](../guides/stores.md#transactions), and lose no committed append.",
                             "Too few committed, or the search reached a limit")
                     .clientKey(OPTIONAL, "{db: serializable}", TransactionKeys.ISOLATION, TransactionKeys::isolation),
             new PromiseReference(
@@ -217,7 +217,7 @@ public final class PromiseCatalog {
                     "alertsResolve", "The time from the fault's removal until all alerts resolve.", "No alert fired"),
             new PromiseReference(
                     "check",
-                    "A [custom check](../guides/load-and-checks.md) passes at the end or, with `every`, throughout.",
+                    "A [custom check](../guides/custom-clients.md) passes at the end or, with `every`, throughout.",
                     "It failed before the fault, or could not be evaluated"));
 
     private PromiseCatalog() {}

@@ -11,7 +11,7 @@ public final class LibraryConflict {
         return new Problem(
                 "a library is missing, or has another version than the harness needs: " + Words.withCause(error),
                 "With Spring Boot, depend on aeterna-chaos-junit. Otherwise use the version in the harness's POM, or keep the"
-                        + " scenarios in a module of their own. See docs/guides/spring-boot.md.",
+                        + " scenarios in a module of their own. See docs/guides/java.md.",
                 error);
     }
 }

@@ -26,7 +26,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The contents of {@code summary.json}, a stable interface that {@code docs/reference/summary-json.md} describes. Times are whole
+ * The contents of {@code summary.json}, a stable interface that {@code docs/summary.schema.json} describes. Times are whole
  * milliseconds, except for latencies. Unknown values are null.
  *
  * @param run the run's name

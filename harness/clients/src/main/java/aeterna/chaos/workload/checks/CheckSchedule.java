@@ -41,7 +41,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
             if (first.verdict() != Verdict.HELD) {
                 throw new Problem(
                         "the check '" + name + "' does not pass before the fault: " + first.seen(),
-                        "A check must pass in the steady state. See docs/guides/load-and-checks.md.");
+                        "A check must pass in the steady state. See docs/guides/custom-clients.md.");
             }
             return new RunningCheck(time, recorder, passed.result());
         } catch (InterruptedException stopped) {

@@ -38,7 +38,7 @@ record TransactionContext(
                 () -> session.run(request(ops)),
                 time,
                 "a transaction of '" + client.name() + "'",
-                "See docs/guides/transactions.md.");
+                "See docs/guides/stores.md.");
     }
 
     /** The history entry of a transaction that ends now. */

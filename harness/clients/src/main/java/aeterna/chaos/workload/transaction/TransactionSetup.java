@@ -102,6 +102,6 @@ final class TransactionSetup {
     private Problem problem(String what) {
         return new Problem(
                 "the client '" + context.client().name() + "' " + what,
-                "Check the client and its database. See docs/guides/transactions.md.");
+                "Check the client and its database. See docs/guides/stores.md.");
     }
 }

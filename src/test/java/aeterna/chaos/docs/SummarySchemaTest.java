@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code docs/reference/summary-json.md} has one section per object of {@code summary.json}, with exactly its keys and their types. */
-class SummaryJsonPageTest {
+/** {@code docs/summary.schema.json} has one definition per object of {@code summary.json}, with exactly its keys and their types. */
+class SummarySchemaTest {
     private static final String NULLABLE = " or null";
     private static final Map<Type, String> SCALARS = Map.of(
             String.class, "string",
@@ -35,33 +35,48 @@ class SummaryJsonPageTest {
             Double.class, "number",
             boolean.class, "boolean");
 
-    /** The documented type, by section and key. A link to a section is reduced to its title. */
-    private final Map<String, Map<String, String>> sections = new HashMap<>();
+    /** The documented type, by definition and key. */
+    private final Map<String, Map<String, String>> definitions = new HashMap<>();
 
     private final Set<String> reached = new HashSet<>();
 
     @BeforeEach
-    void readThePage() throws IOException {
-        Map<String, String> keys = new HashMap<>();
-        for (var line : Files.readAllLines(Path.of("docs/reference/summary-json.md"))) {
-            if (line.startsWith("## ")) {
-                keys = sections.computeIfAbsent(line.substring(3), title -> new HashMap<>());
-            } else if (line.startsWith("| `")) {
-                var cells = line.split("\\|", -1);
-                var type = cells[2].strip().replaceAll("\\[(\\w+)]\\(.*\\)", "$1");
-                assertThat(cells[3]).as("meaning in %s", line).isNotBlank();
-                assertThat(keys.put(cells[1].strip().replace("`", ""), type))
-                        .as("duplicate %s", line)
-                        .isNull();
+    void readTheSchema() throws IOException {
+        var schema = JsonMapper.shared().readTree(Files.readString(Path.of("docs/summary.schema.json")));
+        assertThat(typeOf(schema)).isEqualTo("Run");
+        for (var definition : schema.path("$defs").properties()) {
+            var keys = definitions.computeIfAbsent(definition.getKey(), name -> new HashMap<>());
+            for (var property : definition.getValue().path("properties").properties()) {
+                var description = property.getValue().path("description").asString();
+                assertThat(description).as(property.getKey()).isNotBlank();
+                keys.put(property.getKey(), typeOf(property.getValue()));
             }
         }
+    }
+
+    /** The type in words, such as "array of Trial" or "integer or null". */
+    private static String typeOf(JsonNode schema) {
+        if (schema.has("$ref")) {
+            return schema.path("$ref").asString().replace("#/$defs/", "");
+        }
+        if (schema.has("anyOf")) {
+            return typeOf(schema.at("/anyOf/0")) + " or " + typeOf(schema.at("/anyOf/1"));
+        }
+        if (schema.has("items")) {
+            return "array of " + typeOf(schema.path("items"));
+        }
+        if (schema.has("additionalProperties")) {
+            return "map of " + typeOf(schema.path("additionalProperties"));
+        }
+        var type = schema.path("type");
+        return type.isArray() ? type.path(0).asString() + " or " + type.path(1).asString() : type.asString();
     }
 
     @Test
     void listsEveryKeyWithItsTypeAndNoOther() {
         assertDescribes("Run", Summary.class);
 
-        assertThat(sections).containsOnlyKeys(reached);
+        assertThat(definitions).containsOnlyKeys(reached);
     }
 
     @Test
@@ -89,11 +104,11 @@ class SummaryJsonPageTest {
         }
         reached.add(name);
         var components = List.of(plain.getRecordComponents());
-        assertThat(sections.get(name))
-                .as("section %s", name)
+        assertThat(definitions.get(name))
+                .as("definition %s", name)
                 .containsOnlyKeys(
                         components.stream().map(one -> key(one.getName())).toList());
-        components.forEach(one -> assertDescribes(sections.get(name).get(key(one.getName())), one.getGenericType()));
+        components.forEach(one -> assertDescribes(definitions.get(name).get(key(one.getName())), one.getGenericType()));
     }
 
     private static String key(String component) {
@@ -108,8 +123,8 @@ class SummaryJsonPageTest {
             value.forEach(element -> assertMatches(documented.replaceFirst("\\w+ of ", ""), element));
         } else if (value.isObject()) {
             for (var property : value.properties()) {
-                assertThat(sections.get(name)).containsKey(property.getKey());
-                assertMatches(sections.get(name).get(property.getKey()), property.getValue());
+                assertThat(definitions.get(name)).containsKey(property.getKey());
+                assertMatches(definitions.get(name).get(property.getKey()), property.getValue());
             }
         } else {
             assertThat(SCALARS).containsValue(name);
