@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the workflow of examples/github-action and the action's steps from a temporary directory, on a small testbed that it then removes.
+# Runs the pull request workflow of examples/github-action, with one fault in place of the upgrade, on a small testbed that it then removes.
 # Usage: action.sh [--compiled] [broken | rerun | held]...; all by default. Exits with 3 if a run is VOID.
 #
 #   broken      a planted defect fails the job

@@ -24,7 +24,7 @@ awk '
   section == "runs:" && !/^runs:|^  using:/ { print "  " $0 }' action/action.yml >.github/workflows/action.yaml
 "$actionlint"
 
-sed 's/ stack:/ misspelled:/' .github/workflows/chaos.yaml >.github/workflows/control.yaml
+sed 's/ stack:/ misspelled:/' .github/workflows/pull-request.yaml >.github/workflows/control.yaml
 if [[ $("$actionlint" .github/workflows/control.yaml) != *'input "misspelled" is not defined'* ]]; then
   echo "lint-workflows: actionlint did not notice an input that the action lacks" >&2
   exit 1

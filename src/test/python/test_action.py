@@ -6,7 +6,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from workflow_runner import HOME, Job, WorkflowRun, write_script
+from workflow_runner import HOME, WORKFLOW, Job, WorkflowRun, write_script
 
 SHARDS = HOME / "docs/ci/shards.yaml"
 
@@ -75,6 +75,14 @@ class ActionTest(unittest.TestCase):
             self.assertEqual("failed" in job.page.read_text(), code != 0)
             self.assertEqual(job.comment.read_text(), job.page.read_text())
             self.assertEqual(len(list(self.workflow.artifacts.glob(f"job{code}.attempt-1/*/history.jsonl"))), 1)
+
+    def test_a_pull_request_gets_the_upgrade(self) -> None:
+        job = Job(self.workflow, {}, {"github.event.pull_request.base.sha": "ba5e"}, {"RESULT": "0"}).execute(WORKFLOW)
+        self.assertEqual(arguments(job)[:-1], ["run", "upgrade-from-reference", "--stack=stack.yaml", "--gate", "--against=ba5e"])
+
+    def test_a_night_gets_the_faults(self) -> None:
+        job = Job(self.workflow, environment={"RESULT": "0"}).execute(WORKFLOW.with_name("faults.yaml"))
+        self.assertEqual(arguments(job)[:-1], ["run", "kill-pod-gracefully", "kill-pod-abruptly", "drain-node", "--stack=stack.yaml"])
 
     def test_inputs_stay_text(self) -> None:
         job = self.job(0, {"stack": "a $(b) 'c'", "select": "k[8]s *\n`d`", "arguments": "--e=f; g\n\n --h ", "trials": "2"})

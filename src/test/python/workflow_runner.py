@@ -16,7 +16,9 @@ import yaml
 
 HOME = Path(__file__).resolve().parents[3]
 EXAMPLE = HOME / "examples/github-action"
-WORKFLOW = EXAMPLE / ".github/workflows/chaos.yaml"
+WORKFLOW = EXAMPLE / ".github/workflows/pull-request.yaml"
+# Makes that workflow inject one fault instead of testing the upgrade, so that a test needs no second revision.
+ONE_FAULT = {"select": "kill-pod-gracefully[web]", "gate": "false", "against": ""}
 OPERATORS = {"&&": " and ", "||": " or ", "!": " not ", "always()": "True"}
 
 
@@ -64,7 +66,9 @@ class Job:
     environment: dict[str, str] = field(default_factory=dict)
     failing: str = ""  # The stand-in that fails, such as upload-artifact.
 
-    def execute(self, workflow: Path = WORKFLOW, name: str = "chaos") -> "Job":
+    def execute(self, workflow: Path | None = None, name: str = "chaos") -> "Job":
+        if workflow is None:
+            workflow, self.inputs = WORKFLOW, ONE_FAULT | self.inputs
         self.run.artifacts.mkdir(parents=True, exist_ok=True)
         self.directory = Path(tempfile.mkdtemp(prefix=f"{name}-{self.run.attempt}-", dir=self.run.directory))
         self.workspace = self.directory / "work space"

@@ -1,8 +1,7 @@
-# Builds the application's image, injects a fault into it, and comments on the pull request.
-name: chaos
+# Upgrades the base version to the pull request's under load, rolls it back, and comments on the pull request.
+name: upgrade
 on:
   pull_request:
-  workflow_dispatch:
 
 permissions:
   contents: read
@@ -14,12 +13,16 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
 
       - id: chaos
         uses: YOUR_ORG/aeterna-chaos/action@COMMIT
         with:
           stack: stack.yaml
-          select: kill-pod-gracefully[web]
+          select: upgrade-from-reference
+          gate: true
+          against: ${{ github.event.pull_request.base.sha }}
 
       # A pull request from a fork has a read-only token.
       - name: Comment on the pull request
