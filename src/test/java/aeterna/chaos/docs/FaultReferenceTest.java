@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/faults.md} explains the Java API and the capabilities. Its table of faults is generated. */
+/** {@code docs/reference/api.md} lists the faults of the Java API, and {@code docs/reference/faults.md} the capabilities. */
 class FaultReferenceTest {
     private static final ReferencePage PAGE = ReferencePage.read("reference/faults.md");
+    private static final ReferencePage API = ReferencePage.read("reference/api.md");
 
     @Test
     void theJavaColumnNamesEveryPublicFaultAndOnlyExistingMethods() throws ClassNotFoundException, IOException {
         var home = Fault.class.getPackageName();
         var calls =
-                PAGE.codeIn("Java").stream().map(call -> call.split("[.(]", -1)).toList();
+                API.codeIn("Java").stream().map(call -> call.split("[.(]", -1)).toList();
         for (var call : calls) {
             assertThat(Class.forName(home + "." + call[0]).getMethods())
                     .extracting(Method::getName)
