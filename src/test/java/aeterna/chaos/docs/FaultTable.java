@@ -19,7 +19,7 @@ final class FaultTable {
 
     static String markdown() {
         return GeneratedDocsTest.table(
-                List.of("fault", "effect", "target", "parameters", "duration", "witness", "needs", "explore"),
+                List.of("fault", "effect", "target", "parameters", "duration", "needs", "explore"),
                 FaultCatalog.load().all().stream().map(FaultTable::row));
     }
 
@@ -51,7 +51,6 @@ final class FaultTable {
                 form == FaultForm.STEPS
                         ? "per step"
                         : form == FaultForm.COMBINATION ? "as its faults" : fault instanceof HeldFault ? "yes" : "no",
-                descriptor.witness(),
                 combines
                         ? "as its faults"
                         : GeneratedDocsTest.code(
