@@ -1,5 +1,7 @@
 package aeterna.chaos.draft;
 
+import java.util.Optional;
+
 /** What an experiment of a draft does to its target. */
 enum DraftEvent {
     CRASH("pod-kill", "kill-pod-abruptly", "a crash"),
@@ -30,6 +32,23 @@ enum DraftEvent {
     /** The fault's name in the catalogue. */
     String fault() {
         return fault;
+    }
+
+    /** A setting that an upgrade does not test. */
+    enum Tested {
+        REPLICAS_AND_PROBES,
+        BUDGETS,
+        PLACEMENT
+    }
+
+    /** The setting for which a pull request should run it. */
+    Optional<Tested> tested() {
+        return switch (this) {
+            case CRASH, STOP -> Optional.of(Tested.REPLICAS_AND_PROBES);
+            case DRAIN, EVICTION -> Optional.of(Tested.BUDGETS);
+            case NODE_FAILURE, ZONE_FAILURE -> Optional.of(Tested.PLACEMENT);
+            case ROLLOUT, IN_FLIGHT, STANDBY_FAILURE -> Optional.empty();
+        };
     }
 
     /** Its name in a sentence. */

@@ -1,8 +1,10 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.time.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,16 +110,29 @@ final class DraftExperiments {
     }
 
     /** The {@code experiments} section; nothing if there is no target, so that the default faults run. */
-    List<String> section(DraftNames names) {
+    List<String> section(DraftNames names, boolean upgradable) {
         if (chosen.isEmpty()) {
             return List.of();
         }
-        var lines = new ArrayList<>(List.of(
-                "# These take about " + DurationText.roughly(total) + ". For more: ./chaos list faults --stack FILE",
-                "experiments:"));
         var taken = new HashSet<String>();
-        chosen.forEach(one -> lines.addAll(
-                one.lines(names.unique(one.event().prefix(), one.target().name(), taken), faults.longest())));
+        var entries = new ArrayList<String>();
+        var forPullRequests = new EnumMap<DraftEvent.Tested, String>(DraftEvent.Tested.class);
+        for (var one : chosen) {
+            var name = names.unique(one.event().prefix(), one.target().name(), taken);
+            entries.addAll(one.lines(name, faults.longest()));
+            one.event().tested().ifPresent(setting -> forPullRequests.putIfAbsent(setting, name));
+        }
+        var lines = new ArrayList<String>();
+        if (upgradable) {
+            lines.add("# A pull request gets the upgrade: ./chaos run --stack FILE --against main " + UpgradePlan.NAME);
+            if (!forPullRequests.isEmpty()) {
+                lines.add("# If it changes probes, budgets, replicas or placement, add: "
+                        + String.join(" ", forPullRequests.values()));
+            }
+        }
+        lines.add("# These take about " + DurationText.roughly(total) + ". For more: ./chaos list faults --stack FILE");
+        lines.add("experiments:");
+        lines.addAll(entries);
         return lines;
     }
 }

@@ -203,7 +203,7 @@ public record StackDraft(
         }
         lines.addAll(promises(clients, times));
         lines.addAll(byName.plannedEvents(targets, faults));
-        lines.addAll(experiments.section(names));
+        lines.addAll(experiments.section(names, deploy.isPresent()));
         // Comments quote names from the manifests, which may contain anything.
         return lines.stream()
                 .map(line -> line.replaceAll("\\R|\\p{Cntrl}", " ") + "\n")
