@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -29,7 +30,12 @@ public final class EveryFault {
         var upgrade = session.upgradeResult().stream()
                 .map(series -> DynamicTest.dynamicTest(
                         UpgradePlan.NAME, () -> Verdicts.assertHeld(Runner.resultOf(series.decisive()))));
-        return session.stoppedByUpgrade() ? upgrade : Stream.concat(upgrade, faults(session, request));
+        if (session.stoppedByUpgrade() || request.faultSelection().isUpgradeAlone()) {
+            session.runRounds(Map.of());
+            return upgrade;
+        }
+        session.installRelease();
+        return Stream.concat(upgrade, faults(session, request));
     }
 
     private static Stream<DynamicTest> faults(Session session, RunRequest request) throws InterruptedException {

@@ -83,6 +83,24 @@ public record FaultSelection(List<String> names, boolean all) {
         }
     }
 
+    /** The names of the faults that would run without a selection, and are not in this one. */
+    public List<String> leftOut(StackFaults faults, Topology topology) {
+        return faults.planned(topology).stream()
+                .flatMap(aimed -> {
+                    var selected = among(aimed).stream().map(AimedFault::name).toList();
+                    return aimed.stream()
+                            .filter(AimedFault::byDefault)
+                            .map(AimedFault::name)
+                            .filter(name -> !selected.contains(name));
+                })
+                .toList();
+    }
+
+    /** Whether the selection has no fault, but only the upgrade. */
+    public boolean isUpgradeAlone() {
+        return !names.isEmpty() && names.stream().allMatch(UpgradePlan.NAME::equals);
+    }
+
     /** The same selection for another version, which offers these faults. */
     public FaultSelection knownAmong(List<AimedFault> aimed) {
         var known = namesOf(aimed);

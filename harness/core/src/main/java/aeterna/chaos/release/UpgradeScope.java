@@ -3,6 +3,7 @@ package aeterna.chaos.release;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RoundsFile.UpgradeState;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param mayEndAtOnce whether the harness knows all that the run would test. Java scenarios may have changed themselves
  * @param shard its number, if the run is a shard
  * @param scenarios the names of its Java scenarios
+ * @param unselected the experiments of the stack file that its selection leaves out
  * @param earlier the release's attempts from before the run was resumed
  */
 public record UpgradeScope(
@@ -29,7 +31,10 @@ public record UpgradeScope(
         boolean mayEndAtOnce,
         Optional<Integer> shard,
         Set<String> scenarios,
+        List<String> unselected,
         List<History> earlier) {
+    private static final int NAMED = 8;
+
     public static final String UNCHANGED = "both revisions were built, and they deploy the same";
 
     /** Says what is not tested. Returns what the run stores about the upgrade; empty if that is another shard's matter. */
@@ -56,6 +61,10 @@ public record UpgradeScope(
         Stream.concat(waived.stream(), unproven.stream())
                 .flatMap(line -> console.layout().paragraph("Not tested: " + line + ".").stream())
                 .forEach(console.out()::println);
+        if (!unselected.isEmpty()) {
+            waived.add(Words.first(NAMED, unselected) + ", because " + (unselected.size() == 1 ? "it is" : "they are")
+                    + " not selected");
+        }
         var here = decision.upgrade().filter(this::runs).map(UpgradePlan::experiment);
         if (decision.upgrade().isPresent() && here.isEmpty()) {
             if (gated && shard.isEmpty()) {

@@ -1,5 +1,6 @@
 package aeterna.chaos.session;
 
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.journal.Healer;
@@ -200,10 +201,18 @@ public final class StackVersions {
         }
     }
 
-    /** Removes the reference if it is deployed, because a later run would deploy the release over its objects and data. */
+    /**
+     * Removes the reference if it is deployed, because a later run would deploy the release over its objects and data. No run does that
+     * to a stack that was upgraded.
+     */
     public void removeReference() {
         try {
-            if (deployed == StackVersion.REFERENCE) {
+            if (deployed == StackVersion.REFERENCE
+                    && !new Inventory(
+                                    installer.testbed(),
+                                    measured(deployed).plan().namespace(),
+                                    time)
+                            .isUpgraded()) {
                 removeBoth(installer.testbed());
             }
         } catch (RuntimeException failed) {

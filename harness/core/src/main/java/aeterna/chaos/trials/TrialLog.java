@@ -118,6 +118,11 @@ public final class TrialLog {
         }
     }
 
+    /** The attempt ended before its fault only to lower the load, so the next one needs no other installation. */
+    void stillNew() {
+        used = false;
+    }
+
     void add(StackVersion version, History attempt) {
         all.get(version).add(attempt);
         byExperiment

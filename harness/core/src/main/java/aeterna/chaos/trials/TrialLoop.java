@@ -1,6 +1,7 @@
 package aeterna.chaos.trials;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,9 @@ public record TrialLoop(TrialStage stage, TrialLog log) {
         stage.begin(trial);
         return log.during(() -> stage.run(trial, log, attempt -> {
             made.add(attempt);
+            if (trial.stack().isNew() && attempt.metShortageWith(RunEvent.ShortageResponse.LOWER)) {
+                log.stillNew();
+            }
             if (trial.fix().isEmpty()) {
                 log.add(trial.measured(), attempt);
             }

@@ -137,15 +137,17 @@ public record RunRequest(
                 : new UnpairedExperiments(Set.of(), Set.of());
     }
 
-    UpgradeScope upgradeScope(RunDirectory folder, Set<String> scenarios, List<History> earlier) {
+    UpgradeScope upgradeScope(RunDirectory folder, StackPlan plan, Set<String> scenarios, List<History> earlier) {
         var own = new HashSet<>(scenarios);
         shard.ifPresent(part -> own.removeIf(part::excludes));
+        var ofStackFile = stack.own().isPresent() && planned.isEmpty();
         return new UpgradeScope(
                 folder,
                 trials.usesRounds(),
-                stack.own().isPresent() && planned.isEmpty(),
+                ofStackFile,
                 shard.map(part -> part.shard().index()),
                 own,
+                ofStackFile ? faultSelection().leftOut(plan.faults(), testbed.topology()) : List.of(),
                 earlier);
     }
 

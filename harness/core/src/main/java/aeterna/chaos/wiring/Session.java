@@ -167,13 +167,17 @@ public final class Session {
                         () -> time.since(began),
                         trials.runBudget(),
                         version -> record.earlier(version).histories()));
-        var scope = request.upgradeScope(
-                folder(), selected, record.earlier(StackVersion.RELEASE).histories());
+
         var decision = difference.map(both -> UpgradeDecision.of(
                 both,
                 trials.against().orElseThrow().upgrade(),
                 reference.orElseThrow().removed()));
-        var state = decision.flatMap(one -> scope.state(one, console));
+        var state = decision.flatMap(one -> request.upgradeScope(
+                        folder(),
+                        plan(),
+                        selected,
+                        record.earlier(StackVersion.RELEASE).histories())
+                .state(one, console));
         var plan = state.flatMap(UpgradeState::experiment)
                 .flatMap(name -> decision.orElseThrow().upgrade());
         upgrade = plan.map(one -> upgradeTrials(one, difference.orElseThrow()));
@@ -219,16 +223,14 @@ public final class Session {
         scenarios.putIfAbsent(experiment, scenario);
     }
 
-    /**
-     * Tests the upgrade from the reference, unless the run has none or has tested it. Afterwards the release is installed, unless the
-     * run is {@link #stoppedByUpgrade}.
-     */
+    /** Tests the upgrade from the reference, unless the run has none or has tested it. */
     public List<TrialOutcome> testUpgrade() {
-        var outcomes = upgrade.map(loop::run).orElse(List.of());
-        if (!stoppedByUpgrade()) {
-            loop.install(WantedStack.RELEASE);
-        }
-        return outcomes;
+        return upgrade.map(loop::run).orElse(List.of());
+    }
+
+    /** Does nothing if the release is installed. */
+    public void installRelease() {
+        loop.install(WantedStack.RELEASE);
     }
 
     /** All attempts at the upgrade. */
@@ -293,7 +295,7 @@ public final class Session {
     public void ready(String scenario, Duration usually) {
         if (!scenario.equals(current)) {
             end.refuseWhenEnding();
-            loop.install(WantedStack.RELEASE);
+            installRelease();
             current = scenario;
             runProgress.next(scenario, usually);
             stage.repair(why -> record.recordLostTestbed(scenario, Trial.ONLY, StackVersion.RELEASE, why));
@@ -393,7 +395,7 @@ public final class Session {
             // A gate's results have not been printed yet.
             report.series().forEach(results::result);
             if (!ending.getAsBoolean() && report.histories().stream().anyMatch(FixTrial::isPossible)) {
-                loop.install(WantedStack.RELEASE);
+                installRelease();
             }
             loop.run(new FixTrials(
                     report, scenarios, request.trials().repeatVoid(), ending, versions::refusals, results::fix));
@@ -421,9 +423,6 @@ public final class Session {
             if (request.trials().tryFix() && !shard.idle()) {
                 tryFixes(ending);
             }
-            if (!ending.getAsBoolean() && !request.stack().keep()) {
-                versions.removeReference();
-            }
             record.close();
             var result = shard.idle()
                     ? new RunResult(folder(), List.of())
@@ -431,6 +430,9 @@ public final class Session {
                             folder(), catalogue, request, ending.getAsBoolean(), console, results, progress, time);
             if (!ending.getAsBoolean()) {
                 shard.finish(result.histories().size());
+            }
+            if (!ending.getAsBoolean() && !request.stack().keep()) {
+                versions.removeReference();
             }
             return result;
         } finally {

@@ -20,6 +20,7 @@ import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -238,6 +239,16 @@ class TrialSequencesTest {
     }
 
     @Test
+    void theUpgradeAloneNeedsOneInstallation() {
+        against();
+        options.put("chaos.faults", "upgrade-from-reference");
+
+        assertThat(run()).isEqualTo("install reference, release upgrade 1.1 HELD\n");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("not tested    a, b, because they are not selected");
+        assertThat(List.of(exitCode, reported)).containsExactly(0, 0);
+    }
+
+    @Test
     void forwardOnlyAndWorseThanARestart() {
         against();
         option(RunOption.UPGRADE, "forward-only");
@@ -273,7 +284,6 @@ class TrialSequencesTest {
 
         assertThat(run()).isEqualTo("""
             install reference, release upgrade 1.1 BROKEN
-            install reference, reference upgrade 1.1 HELD
             install release
             install fixed
             install reference, fixed upgrade 1.1 HELD

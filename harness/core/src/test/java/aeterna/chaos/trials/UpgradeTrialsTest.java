@@ -110,8 +110,7 @@ class UpgradeTrialsTest implements TrialStage {
         20/1          | 0/0      | Deployment | UCUCUC | 1 | the upgrade disrupted requests for 20 s
         12/12         |          | ''         | U      | 1 | it replaced no pod
         12/12         |          | Cluster    | U      | 0 | Cluster web cannot be restarted
-        40/40         | 0/0      | Deployment | UC     | 1 | The defect is new
-        40/40         | 35/35    | Deployment | UC     | 1 | The defect is not new
+        40/40         |          | Deployment | U      | 1 | BROKEN
         starved       |          | Deployment | UUUUU  | 3 | VOID
         12/12         | starved  | Deployment | UCCCCC | 3 | a restart of the reference was not measured
         """)

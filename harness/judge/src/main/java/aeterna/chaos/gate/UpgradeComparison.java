@@ -3,7 +3,6 @@ package aeterna.chaos.gate;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.PromiseIds;
-import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
@@ -88,23 +87,13 @@ public final class UpgradeComparison {
     }
 
     public NextTrial next() {
-        if (!series.asExpected()) {
-            return hasControl() && controls.isEmpty() && mayBeOldDefect() ? NextTrial.CONTROL : NextTrial.NONE;
-        }
-        if (Stream.of(Length.values()).anyMatch(length -> state(length) == ComparisonState.WORSE)
+        // No control excuses a broken promise.
+        if (!series.asExpected()
+                || Stream.of(Length.values()).anyMatch(length -> state(length) == ComparisonState.WORSE)
                 || Stream.of(Length.values()).allMatch(length -> state(length) == ComparisonState.FINE)) {
             return NextTrial.NONE;
         }
         return hasControl() && controls.size() < upgrades.size() ? NextTrial.CONTROL : NextTrial.UPGRADE;
-    }
-
-    /** A restart changes no setting and no code, so it cannot be refused, or stay slow as only the release does. */
-    private boolean mayBeOldDefect() {
-        return series.decisive()
-                .all(Finding.class)
-                .anyMatch(finding -> finding.verdict() == Verdict.BROKEN
-                        && finding.reason() != Reason.STUCK
-                        && finding.reason() != Reason.SLOW);
     }
 
     /** Whether the upgrade fails the gate. */
