@@ -157,9 +157,9 @@ class StoredSamplesTest {
     }
 
     private static void assertKept(String path, JsonNode stored, JsonNode now) {
-        if (path.endsWith("/stages")) {
-            // The stages are not recorded. Each version derives them from the history.
-            assertThat(now.isArray()).isTrue();
+        if (Stream.of("/stages", "/headline", "/remarks").anyMatch(path::endsWith)) {
+            // These are not recorded. Each version derives them from the history.
+            assertThat(now.getNodeType()).as(path).isEqualTo(stored.getNodeType());
         } else if (stored.isObject()) {
             stored.forEachEntry((name, value) -> assertKept(path + "/" + name, value, now.path(name)));
         } else if (stored.isArray()) {

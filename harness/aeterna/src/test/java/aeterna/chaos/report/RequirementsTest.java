@@ -141,14 +141,16 @@ class RequirementsTest {
     }
 
     @Test
-    void anExpectedNotApplicableProvesNothing() {
+    void anExpectedNotApplicableCountsForNeitherSide() {
         var histories = new ArrayList<>(
                 all(trials("Db.a").recovered(1), trials("DbOther.c").recovered(1)));
         histories.add(new History(List.of(
                 Histories.began("Db.b", new Expectation(Expectation.Word.NOT_APPLICABLE, "no disk")),
                 new Entry.Judged(1, Verdict.VOID, "no disk", Reason.NOT_APPLICABLE))));
 
-        assertThat(statuses(report(histories))).containsOnly("not-proven");
+        assertThat(statuses(report(histories))).containsOnly("kept");
+        assertThat(statuses(report(histories.subList(2, 3)))).containsOnly("not-run");
+        assertThat(Headline.of(report(histories))).startsWith("Passed: 2 HELD, 1 VOID (not applicable)");
         assertThat(Headline.style(report(histories))).isEqualTo("mixed");
     }
 

@@ -178,7 +178,7 @@ class ShardMergeTest {
                 .allSatisfy(text -> assertThat(text).contains("Gate FAILED", "3 s became 20 s"));
         assertThat(List.of(markdown, Files.readString(merged().page()), Files.readString(merged().summary())))
                 .allSatisfy(text -> assertThat(text)
-                        .contains("Gate failed; 2 HELD", "+17 s (3 s to 20 s)")
+                        .contains("Gate failed; 1 HELD, 1 HELD but regressed", "+17 s (3 s to 20 s)")
                         .doesNotContain("As expected"));
     }
 

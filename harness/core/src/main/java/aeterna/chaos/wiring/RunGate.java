@@ -5,6 +5,7 @@ import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.GateResult;
@@ -21,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Applies the gate to a stored run, prints the result and adds it to the run's report. */
@@ -80,10 +83,7 @@ public record RunGate(GatePolicy policy, Console console) {
     private GateResult decide(Report run, GateScope scope, List<GateResult> shards) {
         var rounds = RoundsFile.read(run.folder());
         var reference = RoundsFile.referenceTrials(run.folder());
-        var rules = rounds.reference()
-                .map(named -> policy.against(new ReferenceTrials(
-                        named.name(), reference.histories(), rounds.upgradeExperiment(), named.unpaired())))
-                .orElse(policy);
+        var rules = rules(policy, rounds, reference.histories());
         var unfinished = rounds.unfinished(run.histories());
         var lacking = new ArrayList<>(run.incomplete());
         Stream.concat(run.damage().stream(), reference.damage().stream())
@@ -120,6 +120,25 @@ public record RunGate(GatePolicy policy, Console console) {
         var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();
         new GateText(console.layout()).of(result, proven, next).forEach(console.out()::println);
         return result;
+    }
+
+    private static GatePolicy rules(GatePolicy policy, RoundsFile rounds, List<History> ofReference) {
+        return rounds.reference()
+                .map(named -> policy.against(
+                        new ReferenceTrials(named.name(), ofReference, rounds.upgradeExperiment(), named.unpaired())))
+                .orElse(policy);
+    }
+
+    /** The experiments that are as expected, and yet fail the gate. */
+    static Set<String> regressed(GatePolicy policy, Report run) {
+        var rules = rules(
+                policy,
+                RoundsFile.read(run.folder()),
+                RoundsFile.referenceTrials(run.folder()).histories());
+        return run.series().stream()
+                .filter(series -> series.asExpected() && rules.fails(series))
+                .map(Series::scenario)
+                .collect(Collectors.toSet());
     }
 
     private static List<String> notTested(RoundsFile rounds, GateScope scope) {

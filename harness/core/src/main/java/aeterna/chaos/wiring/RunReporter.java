@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Gives a run's report its requirements, known issues, baseline and gate result. */
@@ -63,7 +64,10 @@ public final class RunReporter {
                         .flatMap(one -> catalogue.knownIssues().stream().map(name -> issue(name, one)))
                         .toList(),
                 baseline,
-                gated.map(GateFile::result).map(ReportContext.GateSummary::of)));
+                gated.map(GateFile::result).map(ReportContext.GateSummary::of),
+                policy.map(rules -> RunGate.regressed(rules, report))
+                        .or(() -> gated.map(GateFile::regressed))
+                        .orElse(Set.of())));
     }
 
     /**

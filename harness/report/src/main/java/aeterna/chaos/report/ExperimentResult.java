@@ -149,6 +149,11 @@ public record ExperimentResult(
         return Stream.concat(findings.stream(), unjudged).toList();
     }
 
+    /** The same result, shown as a failure although its verdict is the expected one. */
+    public ExperimentResult asFailure() {
+        return new ExperimentResult(name, verdict, false, measures, symptoms, remarks, explanation, conditions, rows);
+    }
+
     /** The remarks that an output shows unless it is asked for all. */
     public List<String> mainRemarks() {
         return remarks.stream()
@@ -230,11 +235,14 @@ public record ExperimentResult(
 
     /** The promises of a BROKEN result that are neither kept nor broken, in one sentence for each reason. */
     private static Stream<Remark> unproven(History history, List<Finding> deciding) {
+        // The runner does not wait for redundancy once the recovery is certainly late.
+        var late = deciding.stream().anyMatch(finding -> PromiseIds.covers("recoveryTime", finding.id()));
         return history
                 .all(Finding.class)
                 .filter(finding -> history.judged().verdict() == Verdict.BROKEN
                         && finding.verdict() == Verdict.VOID
                         && !finding.excused()
+                        && !(late && PromiseIds.covers("redundancyTime", finding.id()))
                         && !deciding.contains(finding))
                 .collect(Collectors.groupingBy(
                         Finding::because,

@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.results.GateResult;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The contents of {@code gate.json}: the last gate that was applied to a run.
@@ -10,7 +11,7 @@ import java.util.Optional;
  * @param attempts how many histories the run had then
  * @param baseline what the report compared with, so that a regenerated one needs no baseline file
  */
-public record GateFile(int attempts, GateResult result, BaselineTimes baseline) {
+public record GateFile(int attempts, GateResult result, BaselineTimes baseline, Set<String> regressed) {
     private static final String NAME = "gate.json";
 
     public GateFile {
@@ -33,6 +34,10 @@ public record GateFile(int attempts, GateResult result, BaselineTimes baseline) 
     public static void write(Report run, GateResult result) {
         RecordFile.write(
                 run.folder().path().resolve(NAME),
-                new GateFile(run.histories().size(), result, run.context().baseline()));
+                new GateFile(
+                        run.histories().size(),
+                        result,
+                        run.context().baseline(),
+                        run.context().regressed()));
     }
 }

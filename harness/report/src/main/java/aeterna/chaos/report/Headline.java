@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.verdict.trial.Series;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,11 +32,8 @@ public final class Headline {
         } else if (!unexpected.isEmpty()) {
             parts.add(unexpected.size() + " of " + all.size() + " not as expected: " + verdicts(unexpected)
                     + (accepted == 0 ? "" : "; " + accepted + " BROKEN (accepted)"));
-        } else if (accepted > 0) {
-            var others = all.stream().filter(series -> !accepted(series)).toList();
-            parts.add(accepted + " BROKEN (accepted)" + (others.isEmpty() ? "" : ", " + verdicts(others)));
         } else {
-            parts.add((parts.isEmpty() ? "As expected: " : "") + verdicts(all));
+            parts.add((parts.isEmpty() ? "Passed: " : "") + outcomes(report));
         }
         if (!report.context().knownIssues().isEmpty()) {
             parts.add(openIssues(report.context().knownIssues().size()));
@@ -63,6 +61,13 @@ public final class Headline {
 
     public static String openIssues(int count) {
         return count + (count == 1 ? " known issue open" : " known issues open");
+    }
+
+    /** Such as {@code 71 HELD, 4 BROKEN (accepted)}. */
+    public static String outcomes(Report report) {
+        return counts(report.series().stream()
+                .sorted(Comparator.comparing(Series::verdict).thenComparing(report::outcome))
+                .map(report::outcome));
     }
 
     private static String verdicts(List<Series> scenarios) {

@@ -6,6 +6,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Transaction;
+import aeterna.chaos.model.Verdict;
 import aeterna.chaos.verdict.trial.Series;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -87,6 +88,27 @@ public record Report(
                 .anyMatch(history -> history.first(Entry.ReadBack.class).isPresent()
                         || history.first(KeyOp.class).isPresent()
                         || history.first(Transaction.class).isPresent());
+    }
+
+    /** Whether the experiment is as expected, and yet fails the gate. */
+    public boolean regressed(Series series) {
+        return context.regressed().contains(series.scenario());
+    }
+
+    /** The experiment's verdict, with what it means for the run if that is not evident. */
+    public String outcome(Series series) {
+        var verdict = series.verdict();
+        if (regressed(series)) {
+            return verdict + " but regressed";
+        }
+        if (series.asExpected() == (verdict == Verdict.HELD)) {
+            return verdict.toString();
+        }
+        return switch (verdict) {
+            case HELD -> "HELD (not as expected)";
+            case BROKEN -> "BROKEN (accepted)";
+            case VOID -> "VOID (not applicable)";
+        };
     }
 
     /** Every scenario with all its trials. */

@@ -3,8 +3,11 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.model.results.SideBySide;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -13,23 +16,32 @@ import java.util.stream.Stream;
  * @param requirements empty for one row per promise
  * @param knownIssues the open issues of the catalogue, whether they ran or not
  * @param gate empty unless the run was gated
+ * @param regressed the experiments that are as expected, and yet fail the gate
  */
 public record ReportContext(
         List<StackRequirement> requirements,
         CatalogueNames catalogue,
         List<OpenIssue> knownIssues,
         BaselineTimes baseline,
-        Optional<GateSummary> gate) {
+        Optional<GateSummary> gate,
+        Set<String> regressed) {
     static final ReportContext NONE = new ReportContext(
-            List.of(), CatalogueNames.NONE, List.of(), BaselineTimes.none("there is no baseline"), Optional.empty());
+            List.of(),
+            CatalogueNames.NONE,
+            List.of(),
+            BaselineTimes.none("there is no baseline"),
+            Optional.empty(),
+            Set.of());
 
     public ReportContext {
         requirements = List.copyOf(requirements);
         knownIssues = List.copyOf(knownIssues);
+        regressed = Collections.unmodifiableSet(new TreeSet<>(regressed));
     }
 
     public ReportContext gated(GateResult result) {
-        return new ReportContext(requirements, catalogue, knownIssues, baseline, Optional.of(GateSummary.of(result)));
+        return new ReportContext(
+                requirements, catalogue, knownIssues, baseline, Optional.of(GateSummary.of(result)), regressed);
     }
 
     /**

@@ -9,9 +9,10 @@ import java.util.stream.Stream;
 
 /** The counted trials of one experiment, as evidence for one requirement. */
 record RequirementTrials(StackRequirement requirement, Series series) {
-    /** An experiment that ended before it was judged might have tested any promise. */
+    /** An experiment that ended before it was judged might have tested any promise. One that cannot apply counts for neither side. */
     boolean relevant() {
         return requirement.includes(series.scenario())
+                && !(series.asExpected() && series.verdict() == Verdict.VOID)
                 && series.counted().stream()
                         .anyMatch(history -> findings(history).findAny().isPresent()
                                 || (history.judged().verdict() == Verdict.VOID

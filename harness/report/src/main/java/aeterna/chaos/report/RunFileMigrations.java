@@ -13,6 +13,8 @@ final class RunFileMigrations {
             Migration.none().withDefault(List.of(), "unproven").withDefault(false, "withoutTestbed");
     private static final Migration FIX = Migration.none().withDefault(List.of(), "further", "refusals");
 
+    private static final Migration GATE = Migration.none().withDefault(List.of(), "regressed");
+
     private RunFileMigrations() {}
 
     static void apply(Path file, JsonNode stored) {
@@ -22,6 +24,8 @@ final class RunFileMigrations {
             UPGRADE.apply(stored.path("upgrade"));
         } else if (file.endsWith("fix.json")) {
             FIX.apply(stored);
+        } else if (file.endsWith("gate.json")) {
+            GATE.apply(stored);
         }
     }
 }

@@ -174,6 +174,15 @@ class ConsoleResultsTest {
     }
 
     @Test
+    void aRedundancyThatWasNotAwaitedIsNoRemark() {
+        var notAwaited = Finding.of(Promises.redundantAgainWithin(Duration.ofMinutes(2)), Verdict.VOID, "not yet");
+
+        assertThat(ExperimentResult.of(history("a", recovery(23_200), notAwaited))
+                        .mainRemarks())
+                .isEmpty();
+    }
+
+    @Test
     void aBrokenResultNamesWhatItCouldNotVerifyAndWhatItSaw() {
         var unread = Finding.of(
                 Promises.noAcknowledgedWriteLost(), Verdict.VOID, "the writes of client files could not be read back");

@@ -66,7 +66,7 @@ final class Story {
                 "were marked not Ready");
         // A pod can go on serving for its whole grace period.
         var stopped = workload.before().stream()
-                        .anyMatch(pod -> pod.in(PodStep.TERMINATING).length() > 5 * Facts.BLUR)
+                        .anyMatch(pod -> pod.in(PodStep.TERMINATING).length() > Spans.SECOND)
                 ? "began to stop"
                 : "stopped";
         loss(losses, workload, pod -> facts.isDisabled(pod) ? facts.silencedAt(pod) : pod.stopped(), stopped, stopped);

@@ -3,7 +3,6 @@ package aeterna.chaos.report.output;
 import static io.qameta.allure.util.ResultsUtils.createLabel;
 import static io.qameta.allure.util.ResultsUtils.createParameter;
 
-import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -39,7 +38,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Writes a run in Allure's format, with one result per attempt. Phases become steps; the history, summary and evidence become
+ * Writes a run in Allure's format, with one result per attempt. Phases become steps; the summary and the evidence become
  * attachments. BROKEN maps to Allure's "failed", and VOID to Allure's "broken".
  */
 record AllureResults(Report report) {
@@ -221,16 +220,6 @@ record AllureResults(Report report) {
     private List<Attachment> attachments(History history, String id, Path folder, AllureResultsWriter writer)
             throws IOException {
         var attachments = new ArrayList<Attachment>();
-        var lines = id + "-history.jsonl";
-        try (var file = HistoryFile.open(folder.resolve(lines))) {
-            var recording = file.begin(history.began());
-            history.entries().stream().skip(1).forEach(recording::record);
-            var failure = recording.failure();
-            if (failure.isPresent()) {
-                throw failure.get();
-            }
-        }
-        attachments.add(attachment("history", lines, "application/x-ndjson"));
 
         var summary = id + "-summary.json";
         Files.writeString(folder.resolve(summary), Summary.of(List.of(history)).json());

@@ -91,12 +91,18 @@ public final class ConsoleResults {
 
     /** Prints the result of an experiment, unless it has been printed. */
     public synchronized void result(Series series) {
+        result(series, false);
+    }
+
+    private void result(Series series, boolean regressed) {
         if (!printed.add(SeriesKey.of(series))) {
             return;
         }
         var result = fixesFollow ? ExperimentResult.beforeFixTrial(series) : ExperimentResult.of(series);
         nameWidth = Math.max(nameWidth, result.name().length());
-        text.head(result, nameWidth, tags(series, result)).forEach(this::print);
+        var tags = new ArrayList<>(regressed ? List.of("regressed") : List.<String>of());
+        tags.addAll(tags(series, result));
+        text.head(regressed ? result.asFailure() : result, nameWidth, tags).forEach(this::print);
         if (headsOnly) {
             return;
         }
@@ -169,7 +175,7 @@ public final class ConsoleResults {
                 .flatMap(series -> FixTrial.read(report, series).stream())
                 .toList();
         fixesFollow |= !fixes.isEmpty();
-        all.forEach(this::result);
+        all.forEach(series -> result(series, report.regressed(series)));
         fixes.forEach(this::fix);
         if (all.size() > 1) {
             print("");

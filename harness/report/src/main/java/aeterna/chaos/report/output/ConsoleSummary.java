@@ -9,14 +9,12 @@ import aeterna.chaos.report.Headline;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.verdict.trial.Series;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,7 +38,7 @@ public final class ConsoleSummary {
                         .orElse("not tested"))
                 .sorted());
         // The histories lack the time that trying the fixes took.
-        sentences.add((report.complete() ? "" : "Incomplete: ") + counts(report.series())
+        sentences.add((report.complete() ? "" : "Incomplete: ") + Headline.outcomes(report)
                 + (took.isZero() || !repeats.isEmpty() ? "" : " in " + DurationText.of(rounded(took))) + ".");
         if (!repeats.isEmpty()) {
             sentences.add("With the fix: " + repeats + ".");
@@ -81,24 +79,6 @@ public final class ConsoleSummary {
         return took.toSeconds() < 90
                 ? took
                 : Duration.ofMinutes(took.plusSeconds(30).toMinutes());
-    }
-
-    private static String counts(List<Series> all) {
-        return Headline.counts(all.stream()
-                .sorted(Comparator.comparing(Series::verdict).thenComparing(ConsoleSummary::outcome))
-                .map(ConsoleSummary::outcome));
-    }
-
-    private static String outcome(Series series) {
-        var verdict = series.verdict();
-        if (series.asExpected() == (verdict == Verdict.HELD)) {
-            return verdict.toString();
-        }
-        return switch (verdict) {
-            case HELD -> "HELD (not as expected)";
-            case BROKEN -> "BROKEN (accepted)";
-            case VOID -> "VOID (not applicable)";
-        };
     }
 
     private static Path page(Report report, Path directory) {

@@ -51,7 +51,7 @@ public final class MarkdownSummary {
                 RESULT_BYTES,
                 report,
                 report.series().stream()
-                        .filter(series -> !series.asExpected())
+                        .filter(series -> !series.asExpected() || report.regressed(series))
                         .sorted(Comparator.comparing(series -> series.verdict() != Verdict.BROKEN))
                         .toList());
         file.results(
@@ -60,6 +60,7 @@ public final class MarkdownSummary {
                 report,
                 report.series().stream()
                         .filter(series -> series.asExpected()
+                                && !report.regressed(series)
                                 && FixTrial.read(report, series).isPresent())
                         .toList());
         file.list(
@@ -92,20 +93,21 @@ public final class MarkdownSummary {
             limited(
                     bytes,
                     shown.stream()
-                            .map(series -> result(ExperimentResult.of(series, FixTrial.read(report, series))))
+                            .map(series -> result(
+                                    report.outcome(series), ExperimentResult.of(series, FixTrial.read(report, series))))
                             .toList());
         }
     }
 
     /** A list item with the symptoms, and below it one item for each other field. */
-    private static String result(ExperimentResult result) {
+    private static String result(String outcome, ExperimentResult result) {
         var fields = Stream.of(
                 result.mainRemarks().stream().map(MarkdownSummary::item),
                 result.explanation().events().stream()
                         .map(event -> item(Measure.brief(event.after()) + ": " + event.text())),
                 result.rows().stream().map(MarkdownSummary::field),
                 result.conditions().stream().map(condition -> "- **Note:** " + escape(condition)));
-        return "- **" + result.verdict() + "** " + escape(result.name()) + ": " + escape(result.summary())
+        return "- **" + outcome + "** " + escape(result.name()) + ": " + escape(result.summary())
                 + fields.flatMap(lines -> lines)
                         .limit(FIELDS)
                         .map(line -> "\n  " + line)

@@ -79,7 +79,7 @@ public record ResultText(TextLayout layout, boolean verbose) {
     private String verdict(ExperimentResult result) {
         var sign =
                 switch (result.verdict()) {
-                    case HELD -> "✓";
+                    case HELD -> result.asExpected() ? "✓" : "✗";
                     case BROKEN -> "✗";
                     case VOID -> result.asExpected() ? "-" : "?";
                 };

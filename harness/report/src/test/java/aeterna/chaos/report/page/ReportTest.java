@@ -200,7 +200,7 @@ class ReportTest {
         assertThat(statuses.keySet()).containsExactly("broken", "failed", "passed");
         var held = statuses.get("passed");
         assertThat(held.get("steps").size()).isEqualTo(13 - 2 + 2);
-        assertThat(held.get("attachments").size()).isEqualTo(4);
+        assertThat(held.get("attachments").size()).isEqualTo(3);
         for (var attachment : held.get("attachments")) {
             assertThat(full.folder().allure().resolve(attachment.get("source").asString()))
                     .isNotEmptyFile();
@@ -344,7 +344,7 @@ class ReportTest {
                         "\"attempt\":2", "\"verdict\":\"HELD\",\"repeated\":false");
         assertThat(Printed.of(report.histories())).contains("Retried  Attempt 1 was VOID");
         assertThat(Files.readString(run.page()))
-                .contains("As expected: 1 HELD")
+                .contains("Passed: 1 HELD")
                 .contains("<dt>Retried</dt><dd><span>Attempt 1 was VOID: ");
         var suite = xml(run.junit()).getDocumentElement();
         assertThat(suite.getAttribute("tests")).isEqualTo("1");
