@@ -30,7 +30,7 @@ public final class PromiseCatalog {
             new PromiseReference(
                             "recoveryAfterHealing",
                             "Replaces `recoveryTime` in an experiment with `duration`, and counts from the fault's removal.",
-                            "The fault has no rollback")
+                            "The fault is never removed")
                     .key(EXPERIMENT, "30s", duration(), PromiseKeys::recoveryAfterHealing),
             new PromiseReference(
                             "redundancyTime",
@@ -200,7 +200,7 @@ public final class PromiseCatalog {
             new PromiseReference(
                     "pendingPods",
                     "Only pods that are bound to the hit nodes stay Pending.",
-                    "No node was hit, or the fault has no rollback"),
+                    "No node was hit, or the fault is never removed"),
             new PromiseReference("zoneSpread", "A workload ends with a zone skew of at most 1.", "It has no Ready pod"),
             new PromiseReference(
                     "scaleOut",
