@@ -1,5 +1,7 @@
 package aeterna.chaos.release;
 
+import aeterna.chaos.stack.adapt.Adaptations;
+import java.util.stream.Stream;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.HeldFault;
@@ -48,6 +50,7 @@ public record UpgradeScenarios(
         var step = images.around(
                 plan.step(tested.stack(), next),
                 new TestbedImages(tested.testbed(), next.namespace(), time, Progress.none())::retag);
+        var ofReference = assumptions().toList();
         try {
             step.prepare()
                     .forEach(command -> unproven.accept("the command `"
@@ -58,6 +61,12 @@ public record UpgradeScenarios(
             Thread.currentThread().interrupt();
             throw new Problem("interrupted before the upgrade", "Run the command again.", stopped);
         }
+        // The testbed also supplies a misspelled class or label, with which production could not schedule the release.
+        var productionHas = release.request().own().map(own -> own.file().productionHas()).orElse(List.of());
+        assumptions()
+                .filter(name -> !ofReference.contains(name) && !productionHas.contains(name))
+                .forEach(name -> unproven.accept("whether production has '" + name + "', which the testbed supplied and the reference did"
+                        + " not need. If it does, list it under 'productionHas' in the stack file"));
         Observer expectedBuilds = recorder -> {
             recorder.record(images.expected(plan, rebuilt, time.nanos()));
             return () -> {};
@@ -66,6 +75,10 @@ public record UpgradeScenarios(
                 mode == UpgradeMode.FORWARD_ONLY ? UpgradeFaults.forwardOnly(step) : UpgradeFaults.andBack(step),
                 next,
                 runner.changing(experiment -> experiment.alsoWatchedBy(expectedBuilds)));
+    }
+
+    private Stream<String> assumptions() {
+        return Adaptations.of(tested.testbed().cluster()).assumptions();
     }
 
     /** Restarts the workloads that the upgrade replaced. */

@@ -61,10 +61,11 @@ public final class SampleRun {
                 history.entries().stream().skip(1).forEach(recording::record);
             }
         }
-        var evidence = Files.createDirectories(
-                folder.evidence(held().began().setting()).resolve("logs of pods"));
-        Files.writeString(evidence.resolve("aeterna-postgres-1.log"), "promoted\n");
-        Files.writeString(evidence.resolveSibling("events.json"), "[]\n");
+        for (var history : List.of(held(), broken())) {
+            var evidence = Files.createDirectories(folder.evidence(history.began().setting()).resolve("logs of pods"));
+            Files.writeString(evidence.resolve("aeterna-postgres-1.log"), "promoted\n");
+            Files.writeString(evidence.resolveSibling("events.json"), "[]\n");
+        }
         return folder;
     }
 

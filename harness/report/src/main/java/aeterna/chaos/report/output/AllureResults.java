@@ -225,7 +225,8 @@ record AllureResults(Report report) {
         Files.writeString(folder.resolve(summary), Summary.of(List.of(history)).json());
         attachments.add(attachment("summary", summary, "application/json"));
 
-        var evidence = report.evidence(history);
+        // Allure needs a copy, which would double the size of a run whose attempts are HELD.
+        var evidence = history.judged().verdict() == Verdict.HELD ? List.<Path>of() : report.evidence(history);
         for (var i = 0; i < evidence.size(); i++) {
             var name = evidence.get(i).getFileName().toString();
             var dot = name.lastIndexOf('.');

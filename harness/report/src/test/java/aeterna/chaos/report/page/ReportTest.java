@@ -200,8 +200,9 @@ class ReportTest {
         assertThat(statuses.keySet()).containsExactly("broken", "failed", "passed");
         var held = statuses.get("passed");
         assertThat(held.get("steps").size()).isEqualTo(13 - 2 + 2);
-        assertThat(held.get("attachments").size()).isEqualTo(3);
-        for (var attachment : held.get("attachments")) {
+        assertThat(held.get("attachments").size()).isEqualTo(1);
+        assertThat(statuses.get("failed").get("attachments").size()).isEqualTo(3);
+        for (var attachment : statuses.get("failed").get("attachments")) {
             assertThat(full.folder().allure().resolve(attachment.get("source").asString()))
                     .isNotEmptyFile();
         }
