@@ -30,8 +30,11 @@ public final class EveryFault {
         var upgrade = session.upgradeResult().stream()
                 .map(series -> DynamicTest.dynamicTest(
                         UpgradePlan.NAME, () -> Verdicts.assertHeld(Runner.resultOf(series.decisive()))));
-        if (session.stoppedByUpgrade() || request.faultSelection().isUpgradeAlone()) {
+        if (request.faultSelection().isUpgradeAlone()) {
             session.runRounds(Map.of());
+            return upgrade;
+        }
+        if (session.stoppedByUpgrade()) {
             return upgrade;
         }
         session.installRelease();

@@ -252,7 +252,7 @@ public final class Session {
      */
     public List<TrialOutcome> runRounds(Map<String, Duration> experiments) {
         var outcomes = new ArrayList<>(testUpgrade());
-        if (!stoppedByUpgrade()) {
+        if (experiments.isEmpty() || !stoppedByUpgrade()) {
             var others = new LinkedHashMap<>(experiments);
             upgradeResult().map(Series::scenario).ifPresent(others::remove);
             var unpaired = reference.map(source -> source.identity().unpaired()).orElse(Set.of());

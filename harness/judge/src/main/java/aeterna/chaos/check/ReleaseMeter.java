@@ -1,5 +1,6 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.attribution.SaturatedTime;
 import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
@@ -71,6 +72,13 @@ public final class ReleaseMeter {
         // An outage is dated from the last request before it, which may precede the injection.
         var step = new StepPeriod(from == history.injectedAt().orElseThrow() ? Long.MIN_VALUE : from, until);
         var starved = StarvedTime.of(history);
+        var saturated = SaturatedTime.of(history);
+        // The measured waits are a lower bound. A host without an idle CPU can stall a store for longer.
+        Function<Outage, Duration> ofHost = outage -> {
+            var began = Math.max(outage.from(), step.from());
+            var ended = Math.min(outage.to(), until);
+            return ObjectUtils.max(starved.inGap(began, ended), saturated.between(began, ended));
+        };
         return new ReleaseEvent.StepDisruption(
                 ServiceRecovery.of(history, client -> true).stream()
                         .filter(recovery -> recovery.disruptions().stream()
@@ -86,10 +94,7 @@ public final class ReleaseMeter {
                         .count(),
                 longest(
                         clients,
-                        requests -> step.downtime(
-                                requests,
-                                outage -> starved.inGap(
-                                        Math.max(outage.from(), step.from()), Math.min(outage.to(), until)))));
+                        requests -> step.downtime(requests, ofHost)));
     }
 
     private record StepPeriod(long from, long until) {

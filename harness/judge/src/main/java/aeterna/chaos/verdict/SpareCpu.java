@@ -1,6 +1,6 @@
 package aeterna.chaos.verdict;
 
-import aeterna.chaos.attribution.IntervalIndex;
+import aeterna.chaos.attribution.SaturatedTime;
 import aeterna.chaos.check.Outages;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.ExperimentConditions;
@@ -127,21 +127,13 @@ public final class SpareCpu {
 
     /** The outage in which the host was saturated for longest; empty if it was in none. */
     public static Optional<RunEvent.OutageSaturated> duringOutage(History history, long now) {
-        var samples = history.all(Entry.Saturated.class).toList();
-        if (samples.isEmpty() || history.injectedAt().isEmpty()) {
+        if (history.first(Entry.Saturated.class).isEmpty() || history.injectedAt().isEmpty()) {
             return Optional.empty();
         }
-        var index = new IntervalIndex<>(samples, Entry.Saturated::began, Entry.Saturated::at);
+        var saturated = SaturatedTime.of(history);
         return Outages.of(history).values().stream()
                 .flatMap(List::stream)
-                .map(outage -> {
-                    var saturated = index.touching(outage.from(), outage.to())
-                            .mapToLong(sample ->
-                                    Math.min(sample.at(), outage.to()) - Math.max(sample.began(), outage.from()))
-                            .sum();
-                    return new RunEvent.OutageSaturated(
-                            now, ObjectUtils.min(Duration.ofNanos(saturated), outage.measured()), outage.measured());
-                })
+                .map(outage -> new RunEvent.OutageSaturated(now, ObjectUtils.min(saturated.between(outage.from(), outage.to()), outage.measured()), outage.measured()))
                 .max(Comparator.comparing(RunEvent.OutageSaturated::saturated))
                 .filter(worst -> worst.saturated().compareTo(SAMPLE) >= 0);
     }

@@ -66,7 +66,7 @@ public sealed interface ReleaseEvent extends Entry {
      *
      * @param downtime the sum of the outages with a bad request, for the client that had the most
      * @param failed the bad requests of all clients
-     * @param certainDowntime the downtime without the time in which the stack waited for the host's CPUs
+     * @param certainDowntime the downtime without the time in which the stack waited for the host's CPUs, or none was idle
      */
     record StepDisruption(Duration recoveryTime, Duration downtime, int failed, Duration certainDowntime) {
         /** That of a whole experiment, without any excuse. */

@@ -1,5 +1,6 @@
 package aeterna.chaos.audit.cause;
 
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.RunEvent;
@@ -80,8 +81,7 @@ record VersionCauses(Facts facts) {
                                             + " Stop using a column, a format or a Service in one release, and remove it in the next."));
         }
         // Errors that outlast the old pods are not those of the mixture.
-        return Optional.of(mixedVersions(workload))
-                .filter(any -> facts.rollback > old.end() + 2 * Facts.BLUR
+        return Optional.of(mixedVersions(workload)).filter(any -> !hostWasSaturated(failure) && facts.rollback > old.end() + 2 * Facts.BLUR
                         && failure.wasServedIn(Spans.of(old.end(), Math.min(facts.rollback, facts.end))));
     }
 
@@ -93,9 +93,15 @@ record VersionCauses(Facts facts) {
                 .filter(any -> failure.from() >= facts.rollback
                         && !failure.lastsToTheEnd(facts)
                         && failure.isMostlyIn(mixed)
+ && !hostWasSaturated(failure)
                         && !versions.failing(versions.fresh(), failure.span()).isEmpty()
                         && !versions.failing(versions.restored(), failure.span())
                                 .isEmpty());
+    }
+
+    /** Starting pods can saturate the host, and then both versions fail too, for just as long. */
+    private boolean hostWasSaturated(Failure failure) {
+        return failure.isMostlyIn(Spans.of(facts.history.all(Entry.Saturated.class).map(one -> new Spans.Span(one.began(), one.at()))));
     }
 
     private static FoundCause mixedVersions(PodSet workload) {

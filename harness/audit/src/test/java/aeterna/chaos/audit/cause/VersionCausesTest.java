@@ -82,6 +82,15 @@ class VersionCausesTest {
     }
 
     @Test
+    void aSaturatedHostIsARivalOfMixedVersions() {
+        VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE).logs(2, 16, VersionRivals.ERROR);
+        scene.pod("web-1").logs(2, 16, VersionRivals.ERROR);
+        scene.add(new Entry.Saturated(Scene.at(1), Scene.at(17)));
+
+        assertThat(scene.rolledBack(27).failing(2, 16, "HTTP 500").outage().cause()).isEmpty();
+    }
+
+    @Test
     void anUpgradeWhosePodsAreNeverCreatedHasTheirRefusalAsItsCause() {
         scene.workload("web", 2).upgrading(VersionRivals.NEW_IMAGE);
         scene.add(new Diagnostic.EventSeen(
