@@ -82,6 +82,10 @@ public interface Workload {
         @API(status = INTERNAL)
         default void endBaseline() {}
 
+        /** Lets a check judge the release, which is about to be rolled back. Returns when it has its result. */
+        @API(status = INTERNAL)
+        default void checkRelease() throws InterruptedException {}
+
         /** Stops and closes all connections. Requests in flight are abandoned. */
         @Override
         void close();

@@ -2,6 +2,8 @@ package aeterna.chaos.plan;
 
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.VersionStep;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Progress;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stackfile.StackFile;
@@ -39,6 +41,14 @@ public interface UpgradePlan {
 
     /** Whether the upgrade runs something that the manifests do not show. */
     boolean runsTasks();
+
+    /** Loads the old data into the installed reference, unless it has them already. */
+    default void seed(ComponentStack reference, Progress progress) {}
+
+    /** Prepares the reference's databases, and returns what watches them during both steps. */
+    default Optional<Observer> watchData(ComponentStack reference) {
+        return Optional.empty();
+    }
 
     /** The step from the reference, which is deployed, to the release. */
     VersionStep step(ComponentStack reference, ComponentStack release);

@@ -1,5 +1,6 @@
 package aeterna.chaos.release;
 
+import aeterna.chaos.session.ResolvedVersion;
 import aeterna.chaos.stack.adapt.Adaptations;
 import java.util.stream.Stream;
 import aeterna.chaos.cluster.state.PodStatus;
@@ -41,6 +42,7 @@ public record UpgradeScenarios(
         StackVersions versions,
         Scenario declared,
         Consumer<String> unproven,
+        Progress progress,
         Timekeeper time) {
 
     public void upgrade(Runner runner) throws Throwable {
@@ -61,12 +63,9 @@ public record UpgradeScenarios(
             Thread.currentThread().interrupt();
             throw new Problem("interrupted before the upgrade", "Run the command again.", stopped);
         }
-        // The testbed also supplies a misspelled class or label, with which production could not schedule the release.
-        var productionHas = release.request().own().map(own -> own.file().productionHas()).orElse(List.of());
-        assumptions()
-                .filter(name -> !ofReference.contains(name) && !productionHas.contains(name))
-                .forEach(name -> unproven.accept("whether production has '" + name + "', which the testbed supplied and the reference did"
-                        + " not need. If it does, list it under 'productionHas' in the stack file"));
+        reportNewAssumptions(ofReference, release);
+        seed();
+        var data = plan.watchData(tested.stack());
         Observer expectedBuilds = recorder -> {
             recorder.record(images.expected(plan, rebuilt, time.nanos()));
             return () -> {};
@@ -74,7 +73,27 @@ public record UpgradeScenarios(
         run(
                 mode == UpgradeMode.FORWARD_ONLY ? UpgradeFaults.forwardOnly(step) : UpgradeFaults.andBack(step),
                 next,
-                runner.changing(experiment -> experiment.alsoWatchedBy(expectedBuilds)));
+                runner.changing(experiment -> {
+                    var watched = experiment.alsoWatchedBy(expectedBuilds);
+                    return data.map(watched::alsoWatchedBy).orElse(watched);
+                }));
+    }
+
+    private void seed() {
+        try {
+            plan.seed(tested.stack(), progress);
+        } catch (Problem failed) {
+            throw tested.setup().mask().of(failed);
+        }
+    }
+
+    /** The testbed also supplies a misspelled class or label, with which production could not schedule the release. */
+    private void reportNewAssumptions(List<String> ofReference, ResolvedVersion release) {
+        var productionHas = release.request().own().map(own -> own.file().productionHas()).orElse(List.of());
+        assumptions()
+                .filter(name -> !ofReference.contains(name) && !productionHas.contains(name))
+                .forEach(name -> unproven.accept("whether production has '" + name + "', which the testbed supplied"
+                        + " and the reference did not need. If it does, list it under 'productionHas' in the stack file"));
     }
 
     private Stream<String> assumptions() {
@@ -86,7 +105,10 @@ public record UpgradeScenarios(
         var restart = UpgradeFaults.restart(workloads.stream()
                 .map(workload -> Selection.anyOf("a pod of " + workload.name(), () -> pods(workload)))
                 .toList());
-        return runner -> run(restart, tested.stack(), runner);
+        return runner -> {
+            seed();
+            run(restart, tested.stack(), runner);
+        };
     }
 
     private List<PodStatus> pods(ReleaseEvent.ReplacedWorkload workload) {

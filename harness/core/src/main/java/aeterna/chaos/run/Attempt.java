@@ -328,6 +328,9 @@ final class Attempt {
         if (experiment.fault().requires().contains(Capability.CHANGES)) {
             course.beforeEnd();
             clients.readBeforeRollback();
+            if (course.staysHealthy()) {
+                clients.checkRelease();
+            }
         }
     }
 

@@ -182,6 +182,13 @@ final class RunningClients {
         }
     }
 
+    /** Evaluates the user's checks while the clients go on. */
+    void checkRelease() throws InterruptedException {
+        for (var part : workload.parts()) {
+            part.checkRelease();
+        }
+    }
+
     private void read(Workload.Running clients, Duration timeout) throws InterruptedException {
         try (var reader = LedgerReader.start(clients, time, notes, timeout)) {
             if (!reader.await(notes::clientMistaken)) {

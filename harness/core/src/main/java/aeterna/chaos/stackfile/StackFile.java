@@ -46,6 +46,7 @@ import java.util.Optional;
  * @param experiments the experiments that replace the default faults, in file order; none if the file has no such section
  * @param plannedEvents the default faults that have promises of their own
  * @param upgrade the promises that the file gives the upgrade itself
+ * @param oldData the seed of the upgrade, and the tables that need none
  * @param build how the images are built from the repository
  * @param userWork the container clients, background loads and checks
  * @param productionHas the classes, node labels and capacity that a gate may assume
@@ -66,6 +67,7 @@ public record StackFile(
         List<ExperimentSpec> experiments,
         Optional<PlannedEvents> plannedEvents,
         Optional<PlannedEvents> upgrade,
+        OldData oldData,
         BuildSection build,
         UserWork userWork,
         List<String> productionHas,
@@ -126,6 +128,7 @@ public record StackFile(
                 experiments,
                 plannedEvents,
                 upgrade,
+                oldData,
                 build,
                 userWork,
                 productionHas,

@@ -40,6 +40,8 @@ public final class StackFileParser {
             "experiments",
             "plannedEvents",
             "upgrade",
+            "seed",
+            "smallTables",
             "expected",
             "clientTimeout");
 
@@ -65,6 +67,7 @@ public final class StackFileParser {
         var source = errors.reading(
                 () -> file.find("deploy").filter(deploy -> !deploy.isEmpty()).map(new DeploySection(directory)::read));
         var build = errors.reading(() -> BuildSection.read(file, directory));
+        var oldData = errors.reading(() -> OldData.read(file, directory));
         var changes = errors.reading(() -> TestChanges.read(file));
         var timers = errors.reading(() -> file.find("nodeTimers").map(StackFileParser::nodeTimers));
         var declared = errors.reading(this::declaredClients);
@@ -145,6 +148,7 @@ public final class StackFileParser {
                 experiments,
                 planned,
                 upgrade,
+                oldData.orElseThrow(),
                 build.orElseThrow(),
                 userWork,
                 assumed.orElseThrow(),

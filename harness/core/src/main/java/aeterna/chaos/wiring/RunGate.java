@@ -4,6 +4,7 @@ import aeterna.chaos.console.Console;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.gate.ReferenceTrials;
+import aeterna.chaos.gate.UpgradeComparison;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Setting;
@@ -115,6 +116,7 @@ public record RunGate(GatePolicy policy, Console console) {
                 .toList();
         // Further trials would not test what was left out.
         var lacksEvidence = untested.isEmpty()
+                && UpgradeComparison.unseededLocks(run.histories()).isEmpty()
                 && result.worse().isEmpty()
                 && !result.unproven().isEmpty();
         var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();

@@ -206,6 +206,7 @@ public final class Session {
                 versions,
                 runner -> scenarios.get(name).run(runner),
                 what -> record.changeUpgrade(state -> state.withUnproven(what)),
+                progress,
                 time);
         if (!plan.isScenario()) {
             register(name, steps::upgrade);

@@ -7,10 +7,13 @@ import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.gate.SlowdownTolerance;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.MigrationEvent;
 import aeterna.chaos.model.results.GateResult;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,7 @@ class UpgradeTrialsTest implements TrialStage {
     private final StringBuilder order = new StringBuilder();
     private final Deque<String> nextUpgrades = new ArrayDeque<>();
     private final Deque<String> nextControls = new ArrayDeque<>();
+    private final List<Entry> locks = new ArrayList<>();
     private String kind = "Deployment";
     private long waitedMillis;
     private boolean installed;
@@ -49,7 +53,8 @@ class UpgradeTrialsTest implements TrialStage {
                                 upgrades,
                                 trial,
                                 nextUpgrades,
-                                (length, down) -> upgrades.upgraded(length, down, waitedMillis, kind))
+                                (length, down) -> upgrades.upgraded(length, down, waitedMillis, kind)
+                                        .with(locks.toArray(Entry[]::new)))
                         : attempt(controls, trial, nextControls, controls::disrupted));
     }
 
@@ -85,6 +90,19 @@ class UpgradeTrialsTest implements TrialStage {
                 .compare(upgrades.histories(), GateScope.ALL);
         assertThat(trials.failed(log)).isEqualTo(result.exitCode() == 1);
         return result;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UNKNOWN, 0/0, 3", "SMALL, 0/0, 0", "SEEDED, 2/2, 0", "SEEDED, 12/12, 1", "UNKNOWN, 12/12, 1"})
+    void aLockedTableNeedsASeedUnlessItIsSmall(MigrationEvent.TableData data, String outcome, int exitCode) {
+        locks.add(new MigrationEvent.TableLocked(9, 1, 2, "orders", "ShareLock", "CREATE INDEX", false, "", data));
+        nextUpgrades.add(outcome);
+        nextControls.add("0/0");
+
+        var result = run(99);
+
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+        assertThat(result.unproven().toString().contains("orders")).isEqualTo(data == MigrationEvent.TableData.UNKNOWN);
     }
 
     @Test

@@ -4,6 +4,7 @@ import aeterna.chaos.check.data.SafetyPromise;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.MigrationEvent;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
@@ -18,7 +19,8 @@ import java.util.Optional;
 /**
  * Judges the recorded results of a custom check.
  *
- * @param every the pause between its evaluations during the observation; empty if only the last evaluation counts
+ * @param every the pause between its evaluations during the observation; empty if it is evaluated only at the end, and before the
+ *     rollback of an upgrade
  */
 record CheckPasses(String name, Optional<Duration> every) implements SafetyPromise {
     /** How much later than scheduled an evaluation may begin. */
@@ -47,16 +49,17 @@ record CheckPasses(String name, Optional<Duration> every) implements SafetyPromi
                     .withReason(Reason.UNSTEADY);
         }
         var judged = all.stream()
-                .filter(result -> every.isPresent() ? result.at() > fault : result.began() >= end)
+                .filter(result ->
+                        (every.isPresent() || history.isUpgrade()) ? result.at() > fault : result.began() >= end)
                 .toList();
         var valid = validUntil(history);
         return first(
                         Verdict.BROKEN,
                         judged.stream().filter(result -> result.began() < valid).toList(),
-                        fault)
-                .or(() -> first(Verdict.BROKEN, judged, fault)
+                        history)
+                .or(() -> first(Verdict.BROKEN, judged, history)
                         .map(failed -> failed.excusedBy("before the stack had settled, ")))
-                .or(() -> first(Verdict.VOID, judged, fault))
+                .or(() -> first(Verdict.VOID, judged, history))
                 .or(() -> missing(judged, fault, end))
                 .or(() -> outdated(judged.get(judged.size() - 1), history))
                 .orElseGet(() -> Finding.of(
@@ -79,14 +82,17 @@ record CheckPasses(String name, Optional<Duration> every) implements SafetyPromi
                 && ServiceMeter.of(history).map(ServiceLevels::recovered).orElse(true);
     }
 
-    private Optional<Finding> first(Verdict verdict, List<RunEvent.CheckEvaluated> judged, long fault) {
+    private Optional<Finding> first(Verdict verdict, List<RunEvent.CheckEvaluated> judged, History history) {
         return judged.stream()
                 .filter(result -> result.verdict() == verdict)
                 .findFirst()
-                .map(result -> Finding.of(
-                        this,
-                        verdict,
-                        Words.of(Duration.ofNanos(result.at() - fault)) + " after the fault, " + result.seen()));
+                .map(result -> Finding.of(this, verdict, when(result, history) + ", " + result.seen()));
+    }
+
+    private String when(RunEvent.CheckEvaluated result, History history) {
+        return history.isUpgrade()
+                ? (every.isPresent() ? "in " : "after ") + MigrationEvent.step(history, result.began())
+                : Words.of(Duration.ofNanos(result.at() - history.injectedAt().orElseThrow())) + " after the fault";
     }
 
     private Optional<Finding> missing(List<RunEvent.CheckEvaluated> judged, long fault, long end) {

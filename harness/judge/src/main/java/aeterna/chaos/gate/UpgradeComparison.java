@@ -2,15 +2,18 @@ package aeterna.chaos.gate;
 
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.MigrationEvent;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.SideBySide;
 import aeterna.chaos.verdict.trial.Series;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +23,8 @@ import java.util.stream.Stream;
 public final class UpgradeComparison {
     /** A restart that loses a few requests does so by chance, so a small difference counts only if it is in every trial. */
     private static final int MOST_PAIRS = 3;
+
+    private static final int NAMED = 10;
 
     private final Series series;
     private final List<History> restarts;
@@ -152,6 +157,8 @@ public final class UpgradeComparison {
                     .findFirst()
                     .ifPresent(length -> comparison.add(state(length), excess(length)));
         }
+        unseededLocks(series.histories())
+                .ifPresent(tables -> comparison.unproven.add(series.scenario() + ": " + tables));
         replaced().stream()
                 .filter(workload -> !workload.restartable())
                 .findFirst()
@@ -159,6 +166,21 @@ public final class UpgradeComparison {
                         + workload + " cannot be restarted as a control"));
         proven(series.counted()).findFirst().ifPresent(first -> comparison.figures.addAll(figures(first)));
         return comparison;
+    }
+
+    /** Why those attempts cannot prove an upgrade, however many follow; empty if they lock no table of unknown size. */
+    public static Optional<String> unseededLocks(List<History> attempts) {
+        var tables = proven(attempts)
+                .flatMap(history -> history.all(MigrationEvent.TableLocked.class))
+                .filter(MigrationEvent.TableLocked::unproven)
+                .map(MigrationEvent.TableLocked::table)
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("a migration blocks the writes to " + Words.first(NAMED, tables)
+                        + " for a time that grows with the table, and no seed has rows for it."
+                        + " Load as many rows as production has with 'seed', or list the table under 'smallTables'")
+                .filter(any -> !tables.isEmpty());
     }
 
     private String excess(Length length) {

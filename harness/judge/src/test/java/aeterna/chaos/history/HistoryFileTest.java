@@ -18,6 +18,7 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.MicroOp;
+import aeterna.chaos.model.MigrationEvent;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
@@ -226,6 +227,18 @@ class HistoryFileTest {
                         12, new ServiceLevels(0, 1, 11, seconds, true, seconds, 40, 2, latency, latency, latency)))
                 .add(new ReleaseEvent.UpgradeBegan(10))
                 .add(new ReleaseEvent.RollbackBegan(11))
+                .add(new MigrationEvent.DataSeeded(1, seconds, Map.of("orders", 1_000L)))
+                .add(new MigrationEvent.RowsLost(11, "orders", 10))
+                .add(new MigrationEvent.TableLocked(
+                        12,
+                        10,
+                        11,
+                        "orders",
+                        "ShareLock",
+                        "CREATE INDEX",
+                        false,
+                        "shop/migrate",
+                        MigrationEvent.TableData.SEEDED))
                 .add(new ReleaseEvent.UpgradeMeasured(
                         12,
                         new ReleaseEvent.StepDisruption(seconds, seconds, 4, seconds),

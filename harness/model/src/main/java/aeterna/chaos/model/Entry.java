@@ -23,6 +23,7 @@ public sealed interface Entry
                 StepEvent,
                 LedgerEvent,
                 ReleaseEvent,
+                MigrationEvent,
                 Entry.Timed {
     /** The current history format. {@code docs/reference/formats.md} describes each version. */
     int FORMAT = 10;

@@ -33,6 +33,10 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.LeaderHit.class,
             RunEvent.ReplicasSeen.class,
             ReleaseEvent.UpgradeMeasured.class,
+            ReleaseEvent.RollbackBegan.class,
+            MigrationEvent.DataSeeded.class,
+            MigrationEvent.TableLocked.class,
+            MigrationEvent.RowsLost.class,
             LedgerEvent.ClientNoticed.class,
             LedgerEvent.WritesFound.class,
             RunEvent.ServiceMeasured.class);

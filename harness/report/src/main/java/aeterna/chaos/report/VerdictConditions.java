@@ -36,6 +36,7 @@ public final class VerdictConditions {
     /** What qualifies this verdict and belongs in its line: untested targets and mounts, tuned timers and the clients' caveats. */
     public static List<String> notes(History history) {
         return Stream.of(
+                        MigrationNotes.of(history),
                         history.all(RunEvent.NotTested.class).map(RunEvent.NotTested::what),
                         history.all(LedgerEvent.ClientNoticed.class)
                                 .filter(notice -> notice.kind().qualifiesVerdict())

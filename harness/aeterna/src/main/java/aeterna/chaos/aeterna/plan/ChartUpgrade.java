@@ -5,6 +5,8 @@ import aeterna.chaos.aeterna.deploy.AeternaRelease;
 import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.VersionStep;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
@@ -40,6 +42,15 @@ record ChartUpgrade(AeternaRelease reference, AeternaRelease release) implements
     @Override
     public boolean runsTasks() {
         return true;
+    }
+
+    @Override
+    public Optional<Observer> watchData(ComponentStack deployed) {
+        return Optional.of(recorder -> {
+            recorder.record(new RunEvent.NotTested(
+                    deployed.settings().clock().nanos(), "locks were not examined in the built-in stack"));
+            return () -> {};
+        });
     }
 
     @Override

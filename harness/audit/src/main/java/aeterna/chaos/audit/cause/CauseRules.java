@@ -54,7 +54,10 @@ public final class CauseRules implements Explainer {
             var data = new LostData(facts);
             return explanation(
                     facts,
-                    FoundCause.first(new AbandonedJobs(facts)::cause, () -> data.cause(lost.get())),
+                    FoundCause.first(
+                            new MigrationCauses(facts)::ofLoss,
+                            new AbandonedJobs(facts)::cause,
+                            () -> data.cause(lost.get())),
                     data.wasHiddenByUpgrade(lost.get()),
                     new Story(facts, facts.end));
         }
@@ -66,7 +69,10 @@ public final class CauseRules implements Explainer {
                     refusesEvictions(stuck.get())
                             ? "the API server refused an eviction"
                             : "the operation had not completed");
-            var cause = new VersionCauses(facts).ofStuck(stuck.get()).or(() -> stuck(facts, stuck.get()));
+            var cause = FoundCause.first(
+                    () -> new VersionCauses(facts).ofStuck(stuck.get()),
+                    () -> new MigrationCauses(facts).ofStuck(stuck.get()),
+                    () -> stuck(facts, stuck.get()));
             return explanation(facts, cause, stuck.get().at() < facts.rollback, steps);
         }
         // After a fault that is expected to hurt, the time since its removal is the sharper question.
@@ -107,7 +113,16 @@ public final class CauseRules implements Explainer {
                 failure.lastsToTheEnd(facts) ? "requests were still failing" : "requests succeeded again");
         var lasting =
                 failure.from() < facts.rollback && failure.to() > Math.min(facts.rollback, facts.end) - Facts.BLUR;
-        var cause = new VersionCauses(facts).ofPods(failure, causes.path()).or(causes::cause);
+        var lock = new MigrationCauses(facts).ofLock(failure, story);
+        if (lock.isPresent()) {
+            // Every pod on the path waited for the lock, so their logs add nothing.
+            return explanation(facts, lock, false, story, List.of(), failure.span());
+        }
+        var versions = new VersionCauses(facts);
+        var cause = FoundCause.first(
+                () -> versions.ofPods(failure, causes.path()),
+                () -> versions.ofRemoval(failure, causes.path()),
+                causes::cause);
         return explanation(facts, cause, lasting, story, causes.path(), failure.span());
     }
 

@@ -55,6 +55,9 @@ final class Facts {
 
     final List<PodSet> workloads;
 
+    /** The Jobs, which are not among the workloads. */
+    final List<PodSet> jobs;
+
     final RequestPods requestPods;
 
     /** When the rollback of a change began; never for other faults. */
@@ -102,10 +105,12 @@ final class Facts {
         var states =
                 everywhere(Diagnostic.PodStateSeen.class).collect(Collectors.groupingBy(Diagnostic.PodStateSeen::uid));
         var pods = new TreeMap<String, List<PodLife>>();
+        var ofJobs = new TreeMap<String, List<PodLife>>();
         everywhere(Entry.PodSeen.class)
-                .filter(pod -> !pod.owner().startsWith("Job/") && pod.at() <= end)
+                .filter(pod -> pod.at() <= end)
                 .collect(Collectors.groupingBy(Entry.PodSeen::uid, LinkedHashMap::new, Collectors.toList()))
-                .forEach((uid, seen) -> pods.computeIfAbsent(
+                .forEach((uid, seen) -> (seen.get(0).owner().startsWith("Job/") ? ofJobs : pods)
+                        .computeIfAbsent(
                                 PodOwners.workload(
                                         seen.get(0).pod(), seen.get(0).owner()),
                                 any -> new ArrayList<>())
@@ -118,6 +123,9 @@ final class Facts {
                             .filter(found -> !found.isJob());
                     return new PodSet(name, one.getValue(), written.findFirst());
                 })
+                .toList();
+        jobs = ofJobs.entrySet().stream()
+                .map(one -> new PodSet(one.getKey().replaceFirst(".*/", ""), one.getValue(), Optional.empty()))
                 .toList();
         requestPods = new RequestPods(history, workloads);
     }

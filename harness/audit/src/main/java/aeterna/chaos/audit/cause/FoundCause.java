@@ -60,6 +60,12 @@ record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<P
                 new Explanation.Cause(cause.id(), sentence + " " + cause.text(), cause.place()), fix, about, setting);
     }
 
+    /** With sentences after the cause's text. */
+    FoundCause before(String sentences) {
+        return new FoundCause(
+                new Explanation.Cause(cause.id(), cause.text() + " " + sentences, cause.place()), fix, about, setting);
+    }
+
     /** The first of these rules that has a result. */
     @SafeVarargs
     static Optional<FoundCause> first(Supplier<Optional<FoundCause>>... rules) {

@@ -43,6 +43,12 @@ final class Story {
 
     /** @param path the Services that the client uses */
     void tell(PodSet workload, List<Hop> path) {
+        if (workload.kind().equals("Job")) {
+            var alive = new Task(facts, workload).alive();
+            add(alive.start(), workload.title() + " began");
+            add(alive.end() < facts.end ? alive.end() : Spans.NEVER, workload.title() + " ended");
+            return;
+        }
         var name = workload.name();
         var hop = path.stream().filter(one -> one.behind().contains(workload)).findFirst();
         var empty = hop.map(

@@ -70,15 +70,14 @@ record VersionCauses(Facts facts) {
         }
         var failed = versions.failing(versions.fresh(), span);
         if (failed.stream().allMatch(pod -> versions.failedOnlyWhileStarting(pod, span))) {
-            return Optional.of(
-                    FoundCause.of(
-                                    "old-version-fails",
-                                    workload,
-                                    "The running pods of " + workload.title()
-                                            + " began to fail when the new version was deployed, and its new pods worked.")
-                            .advising(
-                                    "The previous version must keep working during the rollout."
-                                            + " Stop using a column, a format or a Service in one release, and remove it in the next."));
+            var found = FoundCause.of(
+                            "old-version-fails",
+                            workload,
+                            "The running pods of " + workload.title()
+                                    + " began to fail when the new version was deployed, and its new pods worked.")
+                    .advising("The previous version must keep working during the rollout."
+                            + " Stop using a column, a format or a Service in one release, and remove it in the next.");
+            return Optional.of(new MigrationCauses(facts).withJobAtStart(found, failure, workload.before()));
         }
         // Errors that outlast the old pods are not those of the mixture.
         return Optional.of(mixedVersions(workload)).filter(any -> !hostWasSaturated(failure) && facts.rollback > old.end() + 2 * Facts.BLUR
@@ -111,6 +110,34 @@ record VersionCauses(Facts facts) {
                         "Both versions of " + workload.title()
                                 + " failed while they ran side by side, and each worked alone.")
                 .advising("First release a version that accepts the old and the new form, and switch in the next one.");
+    }
+
+    /** For a Service whose last endpoints stopped because the version that was being deployed lacks their workload. */
+    Optional<FoundCause> ofRemoval(Failure failure, List<Hop> path) {
+        for (var hop : path) {
+            var empty = hop.empty(facts).and(Spans.of(failure.from() - Facts.BLUR, failure.to()));
+            var began = empty.start();
+            var removed = facts.workloads.stream()
+                    .filter(workload -> workload.pods().stream()
+                            .anyMatch(pod -> Math.abs(pod.stopped() - began) < Spans.SECOND
+                                    && hop.routedTo(pod).touches(began - Spans.SECOND, began)))
+                    .filter(workload -> facts.changes.stream()
+                            .anyMatch(change -> change.path().isEmpty()
+                                    && change.title().equals(workload.title())
+                                    && (began < facts.rollback ? change.after() : change.before()).isEmpty()))
+                    .findFirst();
+            if (removed.isPresent() && failure.isMostlyIn(empty)) {
+                return Optional.of(FoundCause.of(
+                                "workload-pruned",
+                                removed.get(),
+                                (began < facts.rollback ? "The upgrade" : "The rollback") + " deleted "
+                                        + removed.get().title() + ", which its version lacks, while Service "
+                                        + hop.service() + " had no other Ready pod.")
+                        .advising("Keep the workload's name. Or first release both workloads behind the Service,"
+                                + " and remove the old one in the next release."));
+            }
+        }
+        return Optional.empty();
     }
 
     /** For a Service that had no endpoints although the running pods were Ready, and no new one was yet. */

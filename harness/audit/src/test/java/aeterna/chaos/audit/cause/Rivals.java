@@ -32,6 +32,7 @@ final class Rivals {
         StoreRivals.addTo(rivals);
         AutoscalerRivals.addTo(rivals);
         VersionRivals.addTo(rivals);
+        MigrationRivals.addTo(rivals);
         return rivals.all;
     }
 }

@@ -162,6 +162,21 @@ final class Scene {
         return pod.on("node-6");
     }
 
+    /** A further pod of that Job. */
+    ScenePod job(String job) {
+        var number =
+                pods.values().stream().filter(pod -> pod.workload.equals(job)).count() + 1;
+        var pod = new ScenePod(job, job + "-" + number, "Job/" + job, "");
+        pods.put(pod.name, pod);
+        return pod.on("node-6").unselected();
+    }
+
+    /** The new version lacks that object. */
+    Scene without(String id) {
+        objects.removeIf(object -> KubeObjects.id(object).equals(id));
+        return this;
+    }
+
     /** The pod that was added last. */
     ScenePod latest() {
         return List.copyOf(pods.values()).get(pods.size() - 1);
@@ -479,6 +494,11 @@ final class Scene {
             is(from, PodStep.TERMINATING);
             exit = Optional.of(new PodState.Exit("main", code, "Error"));
             return is(to, PodStep.DELETED);
+        }
+
+        ScenePod ends(double seconds, int code) {
+            exit = Optional.of(new PodState.Exit("main", code, code == 0 ? "Completed" : "Error"));
+            return is(seconds, PodStep.ENDED);
         }
 
         ScenePod killed() {

@@ -44,6 +44,15 @@ final class VersionRivals {
                     .failing(0.2, 5, Scene.REFUSED)
                     .outage();
         });
+        rivals.add("workload-pruned", "a workload that both versions have, and whose pod stopped", (scene, rival) -> {
+            scene.workload("web", 1)
+                    .upgrading()
+                    .without(rival ? "" : "Deployment/web")
+                    .pod("web-1")
+                    .stops(0.5, 2, 0);
+            scene.stranger("web", "ReplicaSet/shop-b").starts(0.3, 9);
+            return scene.failing(0.6, 9, Scene.REFUSED).outage();
+        });
         rivals.add("immutable-field", "a webhook that refuses the object", (scene, rival) -> {
             scene.workload("web", 1).upgrading(NEW_IMAGE, "selector: {matchLabels: {version: two}}");
             return scene.stuck("the upgrade failed: Deployment.apps \"web\" is invalid: "

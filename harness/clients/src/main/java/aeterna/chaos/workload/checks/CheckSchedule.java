@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Evaluates a custom check and records its results: before the fault, where it must pass, and while the writes are read back.
+ * Evaluates a custom check and records its results: before the fault, where it must pass, before the rollback of an upgrade, and while
+ * the writes are read back.
  *
  * @param timeout the time limit of one evaluation
  * @param every the pause between further evaluations while the clients run; empty for none
@@ -101,6 +102,11 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
             } finally {
                 inProgress.decrementAndGet();
             }
+        }
+
+        @Override
+        public void checkRelease() throws InterruptedException {
+            recorder.record(evaluate(time, check).entry());
         }
 
         @Override

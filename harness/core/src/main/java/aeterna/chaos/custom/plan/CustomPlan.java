@@ -10,6 +10,7 @@ import aeterna.chaos.custom.deploy.ManifestImages;
 import aeterna.chaos.custom.deploy.ManifestPatches;
 import aeterna.chaos.custom.deploy.MetricsUse;
 import aeterna.chaos.custom.deploy.OwnImages;
+import aeterna.chaos.custom.deploy.Seed;
 import aeterna.chaos.custom.deploy.SetupCommand;
 import aeterna.chaos.custom.deploy.SourceFixes;
 import aeterna.chaos.custom.deploy.VolumeUse;
@@ -99,6 +100,10 @@ public final class CustomPlan implements StackPlan {
         return upgradeHooks;
     }
 
+    Optional<Seed> seed() {
+        return Seed.of(file, context.programs());
+    }
+
     @Override
     public List<Yaml> upgradeOnly() {
         return upgradeHooks().objects();
@@ -135,6 +140,7 @@ public final class CustomPlan implements StackPlan {
 
     @Override
     public void validate() {
+        seed();
         // Only a name that the installation lacks is worth another rendering.
         own.validate((own.namesOthersThan(manifests().images()) ? withUpgradeHooks() : manifests()).images());
     }
@@ -251,7 +257,8 @@ public final class CustomPlan implements StackPlan {
 
     @Override
     public Optional<UpgradePlan> upgradeFrom(StackPlan reference) {
-        return Optional.of(new CustomUpgrade((CustomPlan) reference, this));
+        var earlier = (CustomPlan) reference;
+        return Optional.of(new CustomUpgrade(earlier, this, new UpgradeData(earlier, this)));
     }
 
     @Override

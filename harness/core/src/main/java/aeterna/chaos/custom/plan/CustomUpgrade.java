@@ -7,6 +7,8 @@ import aeterna.chaos.custom.deploy.VersionChange;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.VersionStep;
 import aeterna.chaos.manifest.HelmHooks;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.own.OwnStack;
@@ -22,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The upgrade of a custom stack, under the reference's clients and with the release's promises. */
-record CustomUpgrade(CustomPlan reference, CustomPlan release) implements UpgradePlan {
+record CustomUpgrade(CustomPlan reference, CustomPlan release, UpgradeData data) implements UpgradePlan {
     @Override
     public String experiment() {
         return release.file().name() + "." + NAME;
@@ -83,6 +85,16 @@ record CustomUpgrade(CustomPlan reference, CustomPlan release) implements Upgrad
         return release.manifests().steps().stream()
                 .filter(SetupCommand.class::isInstance)
                 .map(SetupCommand.class::cast);
+    }
+
+    @Override
+    public void seed(ComponentStack deployed, Progress progress) {
+        data.seed(deployed.settings(), ((OwnStack) deployed).manifests().substitutes(), progress);
+    }
+
+    @Override
+    public Optional<Observer> watchData(ComponentStack deployed) {
+        return Optional.of(data.watch(deployed.settings()));
     }
 
     @Override

@@ -26,6 +26,8 @@ import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Result;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.workload.checks.CheckSchedule;
+import aeterna.chaos.workload.checks.CustomCheck;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +147,26 @@ class VersionChangeTest {
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
         assertThat(images).containsExactly("web:2", "web:1");
         assertThat(world.storedObjects.all.values().toString()).contains("\"fingerprint\":\"upgraded\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, HELD, ''", "1, BROKEN, after the upgrade", "2, BROKEN, after the rollback"})
+    void aCheckRunsAfterEachStep(int failsAfter, Verdict verdict, String said) throws Exception {
+        var deployed = new ArrayList<Integer>();
+        CustomCheck tests = () -> {
+            deployed.add(images.size());
+            return new CustomCheck.CheckResult(images.size() == failsAfter ? Verdict.BROKEN : Verdict.HELD, "tested");
+        };
+        var experiment = experiment()
+                .alsoUnder(new CheckSchedule("tests", tests, ofSeconds(30), Optional.empty()))
+                .promise(Promises.checkPassesAtEnd("tests"));
+
+        var result = rig.runner(world.testbed())
+                .run(experiment.inject(UpgradeFaults.andBack(newImage()).untilServed()));
+
+        assertThat(result.verdict()).as(result.because()).isEqualTo(verdict);
+        assertThat(result.because()).contains(said);
+        assertThat(deployed).containsExactly(0, 1, 2);
     }
 
     @Test

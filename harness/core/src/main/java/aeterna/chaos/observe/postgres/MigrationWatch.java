@@ -1,0 +1,207 @@
+package aeterna.chaos.observe.postgres;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.state.PodListener;
+import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.cluster.state.Subscription;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.MigrationEvent;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+
+/** Records the tables that one upgrade and its rollback lock, and the rows that they remove. Thread-safe. */
+public final class MigrationWatch implements Observer {
+    private final Testbed testbed;
+    private final List<String> namespaces;
+    private final Optional<SeededRows> seeded;
+    private final List<String> smallTables;
+    private final Clock clock;
+    private final List<WatchedDatabase> watched = new CopyOnWriteArrayList<>();
+    private final Set<String> gaps = new ConcurrentSkipListSet<>();
+    private final Map<String, String> podsByAddress = new ConcurrentHashMap<>();
+    private volatile long upgradeBegan = Long.MAX_VALUE;
+
+    private static final class WatchedDatabase {
+        final Database database;
+        final TableSizes first;
+        volatile TableSizes beforeUpgrade;
+        volatile TableSizes latest;
+
+        WatchedDatabase(Database database, TableSizes first) {
+            this.database = database;
+            this.first = first;
+            beforeUpgrade = first;
+            latest = first;
+        }
+    }
+
+    /** Installs the triggers in each database that has tables. The clients must not have started. */
+    public MigrationWatch(
+            Testbed testbed,
+            List<String> namespaces,
+            Optional<SeededRows> seeded,
+            List<String> smallTables,
+            Clock clock) {
+        this.testbed = testbed;
+        this.namespaces = namespaces;
+        this.seeded = seeded;
+        this.smallTables = smallTables;
+        this.clock = clock;
+        for (var database : Database.in(testbed, namespaces, (pod, why) -> gap("locks", pod, why))) {
+            try {
+                var sizes = TableSizes.atRest(database);
+                if (!sizes.tables().isEmpty()) {
+                    database.query(Database.script("watch-locks.sql"));
+                    watched.add(new WatchedDatabase(database, sizes));
+                }
+            } catch (Database.Unanswered failed) {
+                gap("locks", database.pod(), failed.getMessage());
+            }
+        }
+    }
+
+    private void gap(String what, PodStatus pod, String why) {
+        gaps.add(what + " were not examined in " + pod.name() + ": " + why);
+    }
+
+    @Override
+    public Watch watch(Recorder recorder) {
+        seeded.ifPresent(rows -> recorder.record(rows.entry(clock.nanos())));
+        // A hook's pod may be deleted as soon as it has ended.
+        var addresses = new PodListener() {
+            @Override
+            public void seen(PodStatus pod) {
+                if (!pod.address().isEmpty()) {
+                    podsByAddress.put(pod.address(), pod.id());
+                }
+            }
+
+            @Override
+            public void gone(PodStatus pod) {}
+
+            @Override
+            public void missed(String why) {}
+        };
+        var subscriptions = namespaces.stream()
+                .map(namespace -> testbed.cluster().watchPods(namespace, addresses))
+                .toList();
+        return new Watch() {
+            @Override
+            public void beforeFault(BlastRadius hit) {
+                each("lost rows", one -> {
+                    one.beforeUpgrade = one.first.underLoad(one.database);
+                    one.latest = one.beforeUpgrade;
+                });
+                upgradeBegan = clock.nanos();
+            }
+
+            @Override
+            public void beforeEnd() {
+                each("lost rows", one -> recordLostRows(one, recorder));
+            }
+
+            @Override
+            public void close() {
+                subscriptions.forEach(Subscription::close);
+                if (upgradeBegan == Long.MAX_VALUE) {
+                    return;
+                }
+                each("locks", one -> recordLocks(one, recorder));
+                coverage().forEach(what -> recorder.record(new RunEvent.NotTested(clock.nanos(), what)));
+            }
+        };
+    }
+
+    private void each(String what, Consumer<WatchedDatabase> look) {
+        for (var one : watched) {
+            try {
+                look.accept(one);
+            } catch (Database.Unanswered failed) {
+                gap(what, one.database.pod(), failed.getMessage());
+            }
+        }
+    }
+
+    private List<String> coverage() {
+        if (!gaps.isEmpty()) {
+            return List.copyOf(gaps);
+        }
+        return List.of(
+                watched.isEmpty()
+                        ? "locks were not examined, because no PostgreSQL with tables was found"
+                        : watched.stream()
+                                .map(one -> one.database.pod().name())
+                                .distinct()
+                                .collect(Collectors.joining(", ", "locks were examined only in PostgreSQL (", ")")));
+    }
+
+    /** New rows can hide a deletion. Where the application deletes rows all the time, only a smaller table counts. */
+    private void recordLostRows(WatchedDatabase one, Recorder recorder) {
+        var now = one.latest.underLoad(one.database);
+        for (var table : one.latest.tables()) {
+            var routine = one.first.withId(table.id()).filter(was -> one.beforeUpgrade.deletedFrom(was) > 0);
+            var lost = Math.max(now.shrinkageOf(table), routine.isPresent() ? 0 : now.deletedFrom(table));
+            if (lost > 0) {
+                recorder.record(new MigrationEvent.RowsLost(clock.nanos(), table.name(), lost));
+            }
+        }
+        one.latest = now;
+    }
+
+    /** A table that the reference lacks has no rows in production yet. */
+    private void recordLocks(WatchedDatabase one, Recorder recorder) {
+        var found = one.database.query(Database.script("read-locks.sql"));
+        if (!found.path("watched").asBoolean()) {
+            gap(
+                    "locks",
+                    one.database.pod(),
+                    "the server has lost the harness's triggers or their records, or counts no scans");
+        }
+        for (var lock : found.path("locks")) {
+            one.beforeUpgrade
+                    .withId(lock.path("relation").asLong())
+                    .filter(any -> moment(lock.path("ended")) >= upgradeBegan)
+                    .ifPresent(table -> recorder.record(new MigrationEvent.TableLocked(
+                            clock.nanos(),
+                            moment(lock.path("began")),
+                            moment(lock.path("ended")),
+                            table.name(),
+                            lock.path("mode").asString(),
+                            lock.path("command").asString(),
+                            lock.path("rewrote").asBoolean(),
+                            podsByAddress.getOrDefault(lock.path("client").asString(""), ""),
+                            data(one.database, table.name()))));
+        }
+    }
+
+    private MigrationEvent.TableData data(Database database, String table) {
+        var name = new SeededRows.TableName(database.name(), table);
+        if (seeded.filter(seed -> seed.rows().containsKey(name)).isPresent()) {
+            return MigrationEvent.TableData.SEEDED;
+        }
+        return smallTables.contains(table) || smallTables.contains("public." + table)
+                ? MigrationEvent.TableData.SMALL
+                : MigrationEvent.TableData.UNKNOWN;
+    }
+
+    /** A testbed's pods have this machine's clock. */
+    private long moment(JsonNode epochMicros) {
+        var then = Instant.EPOCH.plus(epochMicros.asLong(), ChronoUnit.MICROS);
+        return clock.nanos() - Duration.between(then, clock.wallTime()).toNanos();
+    }
+}
