@@ -148,6 +148,11 @@
                 <version>5.38.0</version>
             </dependency>
             <dependency>
+                <groupId>io.swagger.parser.v3</groupId>
+                <artifactId>swagger-parser-v3</artifactId>
+                <version>2.1.49</version>
+            </dependency>
+            <dependency>
                 <groupId>com.jayway.jsonpath</groupId>
                 <artifactId>json-path</artifactId>
                 <version>3.0.0</version>
@@ -380,6 +385,7 @@
                                 <dependency>com.squareup.okio</dependency>
                                 <dependency>io.micrometer</dependency>
                                 <dependency>io.qameta.allure</dependency>
+                                <dependency>io.swagger.*</dependency>
                                 <dependency>tools.jackson.core:jackson-core</dependency>
                                 <dependency>org.apache.commons:commons-rng-client-api</dependency>
                             </ignoredUsedUndeclaredDependencies>

@@ -47,6 +47,15 @@
             <artifactId>amqp-client</artifactId>
         </dependency>
         <dependency>
+            <!-- Without the converter for Swagger 2, which has several times as many dependencies. -->
+            <groupId>io.swagger.parser.v3</groupId>
+            <artifactId>swagger-parser-v3</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-lang3</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
         </dependency>

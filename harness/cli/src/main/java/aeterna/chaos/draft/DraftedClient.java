@@ -16,9 +16,14 @@ import java.util.stream.Collectors;
  * @param owners the workloads or custom resources whose pods answer it
  * @param service the Service of those pods; empty if an operator creates it
  * @param entrance present if it does not connect to that Service itself
+ * @param api the document whose operations it calls
  */
 record DraftedClient(
-        ClientDraft draft, List<Yaml> owners, Optional<DraftService> service, Optional<Entrance> entrance) {
+        ClientDraft draft,
+        List<Yaml> owners,
+        Optional<DraftService> service,
+        Optional<Entrance> entrance,
+        Optional<DraftApi> api) {
     private static final Pattern EVICTS = Pattern.compile("(?i)maxmemory.policy\\W+allkeys-|cache_mode(?!\\W+false)");
 
     /** An empty argument leaves nothing between the option and the next one. */
@@ -29,6 +34,10 @@ record DraftedClient(
     /** An Ingress or an HTTPRoute, and the port of its controller. */
     record Entrance(Yaml route, DraftPort port) {}
 
+    DraftedClient(ClientDraft draft, List<Yaml> owners, Optional<DraftService> service, Optional<Entrance> entrance) {
+        this(draft, owners, service, entrance, Optional.empty());
+    }
+
     DraftedClient(ClientDraft draft, List<Yaml> resources) {
         this(draft, resources, Optional.empty(), Optional.empty());
     }
@@ -38,7 +47,11 @@ record DraftedClient(
     }
 
     DraftedClient blockedBy(String reason) {
-        return new DraftedClient(draft.blockedBy(reason), owners, service, entrance);
+        return new DraftedClient(draft.blockedBy(reason), owners, service, entrance, api);
+    }
+
+    DraftedClient calling(DraftApi document) {
+        return new DraftedClient(document.addedTo(draft), owners, service, entrance, Optional.of(document));
     }
 
     boolean blocked() {
@@ -65,8 +78,9 @@ record DraftedClient(
 
     /** Whether it can be listed under {@code noDataLoss} as it is. */
     boolean writes() {
-        return draft.protocol()
-                .writes(Arguments.among(settings(), draft.protocol().keys()));
+        return api.map(DraftApi::hasRecords).orElse(true)
+                && draft.protocol()
+                        .writes(Arguments.among(settings(), draft.protocol().keys()));
     }
 
     /** Whether it is listed under {@code noDataLoss}. */
@@ -76,7 +90,7 @@ record DraftedClient(
 
     /** Whether its store's settings show that it may lose writes: it evicts any key, or it saves nothing. */
     boolean reachesCache() {
-        if (has(Feature.DURABLE) || !writes()) {
+        if (has(Feature.DURABLE) || api.isPresent() || !writes()) {
             return false;
         }
         var settings = service.map(one -> one.environment().settings())
@@ -88,7 +102,9 @@ record DraftedClient(
 
     /** A database whose login is unknown gets a TCP client. */
     boolean reachesDatabase() {
-        return has(Feature.RAW) ? draft.match() == ClientDraft.PortMatch.STORE_NAME : writes() && !has(Feature.QUEUE);
+        return has(Feature.RAW)
+                ? draft.match() == ClientDraft.PortMatch.STORE_NAME
+                : writes() && api.isEmpty() && !has(Feature.QUEUE);
     }
 
     /** Whether it speaks HTTP, or an unknown protocol to pods that run no known store. */
@@ -140,6 +156,9 @@ record DraftedClient(
 
     /** All that it does if it does not write. Follows "only" in a sentence. */
     String activity() {
+        if (api.isPresent()) {
+            return "calls operations that read no record back";
+        }
         if (has(Feature.RAW)) {
             return "checks that a port responds";
         }

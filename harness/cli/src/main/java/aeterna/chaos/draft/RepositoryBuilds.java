@@ -79,7 +79,7 @@ final class RepositoryBuilds {
         }
     }
 
-    private Stream<Path> named(String pattern) {
+    Stream<Path> named(String pattern) {
         var wanted = Pattern.compile(pattern).asMatchPredicate();
         return files.stream().filter(file -> wanted.test(file.getFileName().toString()));
     }

@@ -110,10 +110,14 @@ public record SourceListDraft(
         Stream.concat(setValues.sentences(), checks.stream())
                 .forEach(sentence -> deploy.add(StackDraft.CHECK + StringUtils.normalizeSpace(sentence)));
         DraftUpgrade.comments(rendered, context.topology()).forEach(deploy::add);
-        new DraftBuilds(new RepositoryBuilds(repository(), programs), directory)
-                .lines(deployed)
-                .forEach(deploy::add);
-        return new StackDraft(name, Optional.of(deploy.toString()), deployed, platform, context)
+        var repository = new RepositoryBuilds(repository(), programs);
+        new DraftBuilds(repository, directory).lines(deployed).forEach(deploy::add);
+        return new StackDraft(
+                                name,
+                                Optional.of(deploy.toString()),
+                                deployed,
+                                platform,
+                                context.with(DraftApi.find(repository, directory)))
                         .verifiedText(directory, schema, programs)
                 + skipped(rendered);
     }

@@ -3,10 +3,12 @@ package aeterna.chaos.draft;
 import aeterna.chaos.check.PromiseCatalog;
 import aeterna.chaos.check.PromiseDescriptor;
 import aeterna.chaos.client.ClientProtocol.Feature;
+import aeterna.chaos.client.http.HttpProtocol;
 import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.custom.deploy.StackWorkloads;
 import aeterna.chaos.extension.Key;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
@@ -276,6 +278,7 @@ public record StackDraft(
                 lines.add("  noDataLoss: " + list(writers) + hint);
                 writers.stream()
                         .filter(client -> !clients.get(client).has(Feature.DURABLE))
+                        .filter(client -> clients.get(client).api().isEmpty())
                         .forEach(client -> lines.add(
                                 "  # Remove " + client + " from noDataLoss if it is a cache that may lose writes."));
             } else if (!(promise instanceof PromiseCatalog.KeyedPromise)) {
@@ -304,7 +307,17 @@ public record StackDraft(
         var enabled = new LinkedHashMap<String, DraftedClient>();
 
         var explained = false;
-        for (var drafted : clients) {
+        var caller = clients.stream()
+                .filter(client -> client.draft().protocol() instanceof HttpProtocol && !client.pollsMetrics())
+                .filter(client -> client.owners().stream()
+                        .allMatch(owner -> DataStore.in(owner).isEmpty()))
+                .min(Comparator.comparing(DraftedClient::blocked)
+                        .thenComparing(client -> !client.name().matches(".*(api|backend).*")));
+        for (var selected : clients) {
+            var drafted = context.api()
+                    .filter(any -> caller.equals(Optional.of(selected)))
+                    .map(selected::calling)
+                    .orElse(selected);
             var client = drafted.draft();
             var name = names.unique("", drafted.name(), taken);
             var obstacle = client.obstacle()
@@ -324,6 +337,10 @@ public record StackDraft(
             if (!disabled && drafted.reachesUnreadyLeader()) {
                 lines.add(
                         "  # This Service ignores readiness, so a leader that hangs gets requests until it loses its label.");
+            }
+            if (drafted.api().filter(api -> api.description().secured()).isPresent()) {
+                lines.add("  " + CHECK
+                        + "the API asks for credentials. Add 'headers' or a 'login' (docs/guides/http.md).");
             }
             client.lines(name).forEach(line -> lines.add((disabled ? "  # " : "  ") + line));
             if (!disabled) {

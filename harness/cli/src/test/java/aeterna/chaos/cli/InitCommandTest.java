@@ -11,6 +11,7 @@ import aeterna.chaos.stackfile.StackFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -95,6 +96,32 @@ class InitCommandTest {
         assertThatThrownBy(() -> init(new FakePrograms(), manifest.toString(), "--set=a=b", "--output=" + stack))
                 .hasMessageContaining("only to a Helm chart");
         assertThat(stack).doesNotExist();
+    }
+
+    @Test
+    void theRepositorysOpenApiDocumentGetsAClient() throws IOException {
+        var manifests =
+                Files.writeString(Files.createDirectory(folder.resolve("k8s")).resolve("web.yaml"), WEB);
+        Files.createDirectory(folder.resolve(".git"));
+        Files.writeString(folder.resolve("openapi-generator.yaml"), "generatorName: java");
+        var document = Files.createDirectory(folder.resolve("docs")).resolve("schema.yml");
+        var stack = folder.resolve("stack.yaml");
+
+        for (var read : List.of("get", "delete")) {
+            Files.writeString(document, "openapi: 3.0.3\npaths: {/a: {post: {}}, '/a/{id}': {" + read + ": {}}}");
+            init(new FakePrograms(), manifests.toString(), "--force", "--output=" + stack);
+
+            var file = StackFile.read(stack);
+            assertThat(file.clients()
+                            .get(0)
+                            .api()
+                            .orElseThrow()
+                            .document()
+                            .orElseThrow()
+                            .operations())
+                    .hasSize(2);
+            assertThat(file.promises().noDataLoss()).isEqualTo(read.equals("get") ? List.of("web") : List.of());
+        }
     }
 
     @Test

@@ -70,6 +70,12 @@ public interface ClientProtocol extends Descriptor {
         return false;
     }
 
+    /** Whether its writes are found and proven only when an experiment's clients start. */
+    @API(status = INTERNAL)
+    default boolean generatesRecords(Arguments client) {
+        return false;
+    }
+
     /** Whether any request of this client could change data. */
     @API(status = INTERNAL)
     default boolean mayChangeData(Arguments client) {

@@ -131,6 +131,12 @@ public interface Endpoint {
         return Optional.empty();
     }
 
+    /** Its calls of an OpenAPI document's operations; empty unless it is an HTTP client. */
+    @API(status = INTERNAL)
+    default Optional<ApiCalls> apiCalls() {
+        return Optional.empty();
+    }
+
     /** Its transactions; empty if the protocol has none. */
     @API(status = INTERNAL)
     default Optional<TransactionStore> transactions() {

@@ -50,6 +50,11 @@ public interface ForwardingEndpoint extends Endpoint {
     }
 
     @Override
+    default Optional<ApiCalls> apiCalls() {
+        return delegate().apiCalls();
+    }
+
+    @Override
     default EndpointTraits traits() {
         return delegate().traits();
     }

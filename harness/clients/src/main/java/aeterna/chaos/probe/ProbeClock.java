@@ -88,6 +88,10 @@ record ProbeClock(long ahead, Duration error) {
         if (entry instanceof LedgerEvent.ClientNoticed notice) {
             return new LedgerEvent.ClientNoticed(notice.at() - ahead, notice.endpoint(), notice.kind(), notice.text());
         }
+        if (entry instanceof LedgerEvent.OperationsCalled called) {
+            return new LedgerEvent.OperationsCalled(
+                    called.at() - ahead, called.origin(), called.pass(), called.results(), called.dropped());
+        }
         if (entry instanceof LedgerEvent.QueueDrained drained) {
             return new LedgerEvent.QueueDrained(drained.at() - ahead, drained.endpoint());
         }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Handles a probe's requests. The harness repeats a request whose response was lost. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
     /** Changes with the plan and the requests: an older image would ignore what it does not know, such as an expected answer. */
-    static final String VERSION = "13";
+    static final String VERSION = "14";
 
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;
@@ -158,8 +158,11 @@ final class ProbeWorker implements AutoCloseable {
         run = Optional.empty();
         var work = plan.clients().stream()
                 .map(client -> client.work()
-                        .through(new PlacedEndpoint(
-                                endpoints.get(client.endpoint().name()), place)))
+                        .through(
+                                new PlacedEndpoint(
+                                        endpoints.get(client.endpoint().name()), place),
+                                client.api(),
+                                Optional.empty()))
                 .toArray(Workload[]::new);
         try {
             run = Optional.of(new ProbeRun(number, place, Workload.together(work), time));

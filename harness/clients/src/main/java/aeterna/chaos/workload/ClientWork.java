@@ -1,5 +1,6 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.Endpoint;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,6 +28,18 @@ public record ClientWork(
 
     public ClientWork(boolean writes, Duration every) {
         this(writes, every, Clients.DEFAULT_DEADLINE, Clients.DEFAULT_DEADLINE);
+    }
+
+    /**
+     * The same for a client that may have an OpenAPI document.
+     *
+     * @param release the document of the version that the fault deploys, if it deploys one
+     */
+    public Workload through(Endpoint endpoint, Optional<ApiSource> api, Optional<ApiSource> release) {
+        // The operations come first, because they show what the client can write.
+        return api.map(source ->
+                        Workload.together(new OperationChecks(endpoint, source, release, writes), through(endpoint)))
+                .orElseGet(() -> through(endpoint));
     }
 
     /** The workload that sends these requests to an endpoint. */

@@ -86,6 +86,10 @@ public interface Workload {
         @API(status = INTERNAL)
         default void checkRelease() throws InterruptedException {}
 
+        /** Lets this part examine a stack that serves again, while its fault or its release is still in place. */
+        @API(status = INTERNAL)
+        default void beforeRemoval() throws InterruptedException {}
+
         /** Stops and closes all connections. Requests in flight are abandoned. */
         @Override
         void close();

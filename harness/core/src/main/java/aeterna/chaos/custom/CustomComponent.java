@@ -24,7 +24,6 @@ import aeterna.chaos.stack.NeedsRepair;
 import aeterna.chaos.stack.NeedsSetup;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackContext;
-import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +65,7 @@ public final class CustomComponent
         var endpoints = clientSide.endpoints();
         leaders = new Leaders(objects, endpoints);
         proofs = file.clients().stream()
-                .filter(ClientSpec::writes)
+                .filter(client -> client.writes() && !client.protocol().generatesRecords(client.arguments()))
                 .<SteadyCheck>map(client ->
                         new WriteProof(client, endpoints.get(file.clients().indexOf(client)), clock))
                 .toList();

@@ -3,6 +3,7 @@ package aeterna.chaos.own;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.custom.CustomComponent;
@@ -209,9 +210,9 @@ public final class OwnStack extends ComponentStack {
         return clients(objectives, file.userWork(), component().clientSide().clients());
     }
 
-    /** The same on a testbed, without the named clients, loads and checks. */
+    /** The same on a testbed, without the named clients, loads and checks, and with the release's OpenAPI documents. */
     @API(status = INTERNAL)
-    public Workload clientsWithout(Set<String> removed, ServiceObjectives objectives) {
+    public Workload clientsWithout(Set<String> removed, Map<String, ApiSource> released, ServiceObjectives objectives) {
         var work = file.userWork();
         var kept = work.clients().stream()
                 .filter(client -> !removed.contains(client.name()))
@@ -226,7 +227,7 @@ public final class OwnStack extends ComponentStack {
                         work.checks().stream()
                                 .filter(check -> !removed.contains(check.name()))
                                 .toList()),
-                ((NodePortClients) component().clientSide()).clientsWithout(removed));
+                ((NodePortClients) component().clientSide()).clientsWithout(removed, released));
     }
 
     private Workload clients(ServiceObjectives objectives, UserWork work, Workload builtIn) {

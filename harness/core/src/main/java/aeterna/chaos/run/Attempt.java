@@ -332,6 +332,13 @@ final class Attempt {
                 clients.checkRelease();
             }
         }
+        // A fault of a fixed length may be meant to keep the service down.
+        var kind = experiment.hold().kind();
+        if (course.staysHealthy()
+                ? kind != Hold.Kind.ONE_SHOT
+                : kind == Hold.Kind.UNTIL_SERVED && recorder.servedAgain()) {
+            clients.beforeRemoval();
+        }
     }
 
     private boolean abandoned() {

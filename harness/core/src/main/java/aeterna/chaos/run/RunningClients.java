@@ -26,6 +26,9 @@ import java.util.function.ToLongFunction;
 
 /** The clients of one attempt, from their first request until their writes are read back. */
 final class RunningClients {
+    /** Longer than the limit that a pass over an API's operations has by itself. */
+    private static final Duration BEFORE_REMOVAL = Duration.ofMinutes(3);
+
     private final Experiment experiment;
     private final RunLedger ledger;
     private final Timekeeper time;
@@ -186,6 +189,13 @@ final class RunningClients {
     void checkRelease() throws InterruptedException {
         for (var part : workload.parts()) {
             part.checkRelease();
+        }
+    }
+
+    /** Lets the clients examine the stack while the fault is in place, because its removal may end a failure. */
+    void beforeRemoval() throws InterruptedException {
+        for (var part : workload.parts()) {
+            notes.tryTo("workload", BEFORE_REMOVAL, part::beforeRemoval);
         }
     }
 

@@ -151,7 +151,8 @@ public final class ClientSection {
                 every(client, protocol, deadline),
                 deadline,
                 latencyLimit(client, deadline),
-                ClientSpec.secretsOf(client, tls, namespace));
+                ClientSpec.secretsOf(client, tls, namespace),
+                Optional.empty());
     }
 
     /** Finds the client's protocol, and rejects the keys that it does not take. */

@@ -1,13 +1,17 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
+import aeterna.chaos.client.http.ApiKeys;
 import aeterna.chaos.client.http.ClientHeader;
+import aeterna.chaos.client.http.HttpProtocol;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +30,7 @@ import java.util.function.UnaryOperator;
  * @param deadline the timeout of a request
  * @param latencyLimit the latency above which a request is bad; at most the deadline
  * @param secretNames the name of each Secret in the cluster, by its name in the file
+ * @param api its OpenAPI document, if it has one
  */
 public record ClientSpec(
         String name,
@@ -37,7 +42,8 @@ public record ClientSpec(
         Duration every,
         Duration deadline,
         Duration latencyLimit,
-        Map<String, String> secretNames) {
+        Map<String, String> secretNames,
+        Optional<ApiSource> api) {
     /** An error at the position of its address. */
     public Problem problem(String what, String remedy) {
         return place.problem(what, remedy);
@@ -95,7 +101,24 @@ public record ClientSpec(
     public ClientSpec withSecrets(UnaryOperator<String> names) {
         var renamed = new LinkedHashMap<>(secretNames);
         renamed.replaceAll((written, secret) -> names.apply(secret));
-        return new ClientSpec(name, protocol, address, place, arguments, tls, every, deadline, latencyLimit, renamed);
+        return new ClientSpec(
+                name, protocol, address, place, arguments, tls, every, deadline, latencyLimit, renamed, api);
+    }
+
+    /** With its OpenAPI document, whose file is relative to that directory. */
+    public ClientSpec withApi(Path directory) {
+        return new ClientSpec(
+                name,
+                protocol,
+                address,
+                place,
+                arguments,
+                tls,
+                every,
+                deadline,
+                latencyLimit,
+                secretNames,
+                protocol instanceof HttpProtocol ? ApiKeys.source(arguments, directory) : Optional.empty());
     }
 
     /** How long the store keeps a write, if not for ever. */

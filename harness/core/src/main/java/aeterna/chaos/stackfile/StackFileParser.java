@@ -76,7 +76,8 @@ public final class StackFileParser {
                 : file.entries(
                         "clients",
                         value -> !UserWork.isContainerClient(value),
-                        (client, value) -> ClientSection.read(client, value, namespace),
+                        (client, value) ->
+                                ClientSection.read(client, value, namespace).withApi(directory),
                         errors);
         var userWork = UserWork.read(file, directory, errors);
         // A reference to a client that has an error is not a second error.

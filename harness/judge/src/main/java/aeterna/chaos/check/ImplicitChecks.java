@@ -30,7 +30,8 @@ public final class ImplicitChecks {
             "singleLeader",
             "faultCompletes",
             "healthyAtEnd",
-            "latencyRestored");
+            "latencyRestored",
+            "operations");
 
     private ImplicitChecks() {}
 
@@ -64,9 +65,10 @@ public final class ImplicitChecks {
         // The runner may give up on the clients before the time that is promised for redundancy has passed.
         var pending = down && named(declared, "redundancyTime").anyMatch(finding -> finding.verdict() == Verdict.VOID);
         var healthy = new HealthyAtEnd(!broken(declared, "redundancyTime") && !pending, !down);
+        var operations = new OperationsKeepWorking(!down);
         return named(declared, "latency").findAny().isPresent()
-                ? List.of(healthy)
-                : List.of(healthy, new LatencyRestored());
+                ? List.of(operations, healthy)
+                : List.of(operations, healthy, new LatencyRestored());
     }
 
     /**

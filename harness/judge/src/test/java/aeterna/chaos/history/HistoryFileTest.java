@@ -7,6 +7,7 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.AutoscalerReading;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -21,6 +22,7 @@ import aeterna.chaos.model.MicroOp;
 import aeterna.chaos.model.MigrationEvent;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.PodState;
@@ -205,6 +207,12 @@ class HistoryFileTest {
                 .add(new LedgerEvent.ConsumerFailed(10, "jobs", "reset"))
                 .add(new LedgerEvent.Delivered(10, "jobs", "c-1", 2, 7, true, false))
                 .add(new LedgerEvent.QueueDrained(10, "jobs"))
+                .add(new LedgerEvent.OperationsCalled(
+                        10,
+                        ClientOrigin.of("api"),
+                        OperationResult.CallPass.AT_END,
+                        List.of(new OperationResult("GET /a", true, OperationResult.CallOutcome.FAILED, "HTTP 500")),
+                        List.of("GET /b")))
                 .add(new LedgerEvent.WritesFound(10, 3))
                 .add(new RunEvent.CpuShortage(10, 2, 0.3, 3, RunEvent.ShortageResponse.LOWER))
                 .add(new RunEvent.OutageSaturated(10, seconds, seconds))

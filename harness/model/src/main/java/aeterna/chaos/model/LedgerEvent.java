@@ -95,6 +95,24 @@ public sealed interface LedgerEvent extends Entry {
     /** What a client found out after the baseline, besides the results of its requests. New in format 7. */
     record ClientNoticed(long at, String endpoint, Notice kind, String text) implements LedgerEvent {}
 
+    /**
+     * A client called the operations of its OpenAPI document. New in format 10.
+     *
+     * @param dropped the operations and fields that the release's document no longer has
+     */
+    record OperationsCalled(
+            long at,
+            ClientOrigin origin,
+            OperationResult.CallPass pass,
+            List<OperationResult> results,
+            List<String> dropped)
+            implements LedgerEvent {
+        public OperationsCalled {
+            results = List.copyOf(results);
+            dropped = List.copyOf(dropped);
+        }
+    }
+
     /** The subject of a {@link ClientNoticed}. */
     enum Notice {
         /** The client's own requests cannot work. The text has the remedy. */

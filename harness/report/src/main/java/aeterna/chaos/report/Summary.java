@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.NodeDetection;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Exercised;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
@@ -103,6 +104,7 @@ public record Summary(
             List<String> logLines,
             List<String> limitsReached,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> observations,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Exercised> exercised,
             @JsonInclude(JsonInclude.Include.NON_NULL) VersionsSummary versions,
             @JsonInclude(JsonInclude.Include.NON_NULL) FixTrialSummary fixTrial) {}
 
@@ -312,6 +314,7 @@ public record Summary(
                 explanation.logLines(),
                 explanation.limits(),
                 explanation.observations(),
+                ExercisedLines.ofCustomStack(history),
                 explanation.versions().map(VersionsSummary::of).orElse(null),
                 fix.map(FixTrialSummary::of).orElse(null));
     }

@@ -3,9 +3,12 @@ package aeterna.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Printed;
 import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.history.HistoryFile;
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
@@ -13,6 +16,9 @@ import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.LedgerEvent;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
@@ -21,6 +27,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.output.ConsoleResults;
+import aeterna.chaos.report.output.MarkdownSummary;
 import aeterna.chaos.report.output.ResultText;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -125,6 +132,52 @@ class ConsoleResultsTest {
         assertThat(String.join("\n", lines))
                 .contains("recovery ", "substitutes: node image")
                 .doesNotContain("confidence", "Time spent", "kept", "…", " read new");
+    }
+
+    @Test
+    void everySummarySaysWhatWasExercised() {
+        var api = ClientOrigin.of("api");
+        var called = new LedgerEvent.OperationsCalled(
+                0,
+                api,
+                OperationResult.CallPass.BEFORE_FAULT,
+                List.of(
+                        new OperationResult("GET /a", false, OperationResult.CallOutcome.WORKED, ""),
+                        new OperationResult("GET /a", true, OperationResult.CallOutcome.NOT_EXERCISED, "HTTP 429"),
+                        new OperationResult("POST /b", false, OperationResult.CallOutcome.NOT_EXERCISED, "HTTP 403")),
+                List.of("GET /c"));
+        var histories = List.of(
+                history("kill[web]", recovery(310), Histories.injecting(0), polling("api"), polling("web"), called));
+
+        assertThat(lines(120, false, histories))
+                .contains(
+                        "Exercised: api: 1 of 2 operations, but not POST /b (HTTP 403); web: GET /health",
+                        "API change: the release drops GET /c");
+        assertThat(MarkdownSummary.of(Printed.report(histories))).contains("1 of 2 operations", "drops GET /c");
+        assertThat(Summary.of(histories).json().replaceAll("\\s+", " "))
+                .contains("\"left_out\" : { \"POST /b\" : \"HTTP 403\" }", "\"requests\" : [ \"GET /health\" ]");
+    }
+
+    private static Entry polling(String name) {
+        var second = Duration.ofSeconds(1);
+        return new Entry.ClientBegan(
+                0,
+                new Client(
+                        name + " read new",
+                        Op.Kind.READ,
+                        Op.Connection.NEW,
+                        second,
+                        second,
+                        1,
+                        "",
+                        "",
+                        second,
+                        "",
+                        "GET /health",
+                        Optional.empty(),
+                        ClientOrigin.of(name),
+                        name,
+                        false));
     }
 
     private static History watched(String name, long recoveryMillis, long seconds) {

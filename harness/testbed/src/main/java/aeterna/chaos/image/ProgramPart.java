@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param anchor the name of a class in the module that has these packages, apart from those of the model
  * @param packages the names below {@code aeterna.chaos}; subpackages are included
- * @param libraries the names of their jars, without versions
+ * @param libraries the names of their jars, without versions. A major version tells two of one name apart
  * @param drivers a module that is included if it is on the class path
  */
 public record ProgramPart(
@@ -142,7 +142,7 @@ public record ProgramPart(
     private static Optional<Path> jar(String library) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(Path::of)
-                .filter(jar -> String.valueOf(jar.getFileName()).matches(Pattern.quote(library) + "-[0-9].*\\.jar"))
+                .filter(jar -> String.valueOf(jar.getFileName()).matches(Pattern.quote(library) + "[-.][0-9].*\\.jar"))
                 .findFirst();
     }
 }

@@ -17,10 +17,11 @@ final class AssignedIds {
     private static final String UNUSED_ID = "1999999999";
 
     private final List<String> names;
-    private final SavedValues saved = new SavedValues();
+    private final SavedValues saved;
     private final Map<String, String> latestKeys = new ConcurrentHashMap<>();
 
-    AssignedIds(HttpPlan plan) {
+    AssignedIds(HttpPlan plan, SavedValues saved) {
+        this.saved = saved;
         names = plan.savedForRead();
     }
 

@@ -78,6 +78,12 @@ public record HttpPlan(
                 Duration.ZERO);
     }
 
+    /** The same poll and login, with other records and headers. */
+    HttpPlan with(List<HttpStep> otherWrite, Optional<RecordRead> otherRead, Map<String, String> otherHeaders) {
+        return new HttpPlan(
+                poll, login, otherWrite, otherRead, otherHeaders, credentials, places, loggedOut, loginEvery);
+    }
+
     /** The names of the values that the write saves and the read needs. */
     public List<String> savedForRead() {
         return read.stream()

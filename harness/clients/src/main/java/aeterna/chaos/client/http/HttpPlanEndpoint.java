@@ -1,5 +1,6 @@
 package aeterna.chaos.client.http;
 
+import aeterna.chaos.client.ApiCalls;
 import aeterna.chaos.client.ClientNotices;
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
@@ -11,6 +12,7 @@ import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.SavedValues;
 import aeterna.chaos.client.TemplateEndpoint;
 import aeterna.chaos.client.Timeouts;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
 
@@ -37,6 +40,12 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
     private final Optional<HttpRecords> records;
     private final Optional<HttpReadBack> readBack;
     private final Timekeeper time;
+    private final Duration deadline;
+
+    /** Whether its records come from an OpenAPI document. It then shares the session of the client's own endpoint. */
+    private final boolean generated;
+
+    private final Optional<ApiCalls> apiCalls = Optional.of(new HttpApiCalls(this, HttpApiCalls.RecordPlanner.NONE));
     private volatile boolean proven;
 
     /** Present from the end of the baseline until the clients close. */
@@ -45,17 +54,66 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
     /** @param deadline the client's deadline: steady checks wait at least that long for an answer */
     public HttpPlanEndpoint(
             String name, String address, HttpPlan plan, Duration deadline, HttpTransport transport, Timekeeper time) {
+        this(
+                name,
+                plan,
+                deadline,
+                transport,
+                time,
+                new SavedValues(),
+                false,
+                usual -> new HttpUser(plan, HttpUrl.get(address), transport, Timeouts.question(deadline), time, usual));
+    }
+
+    private HttpPlanEndpoint(
+            String name,
+            HttpPlan plan,
+            Duration deadline,
+            HttpTransport transport,
+            Timekeeper time,
+            SavedValues saved,
+            boolean generated,
+            Function<UsualAnswers, HttpUser> users) {
         this.time = time;
         this.name = name;
         this.plan = plan;
         this.transport = transport;
+        this.deadline = deadline;
+        this.generated = generated;
 
         timeout = Timeouts.question(deadline);
-        user = new HttpUser(plan, HttpUrl.get(address), transport, timeout, time, usual);
+        user = users.apply(usual);
         records = plan.read().isPresent()
-                ? Optional.of(new HttpRecords(plan, usual, Timeouts.longer(READ_BACK, deadline), time))
+                ? Optional.of(new HttpRecords(plan, usual, saved, Timeouts.longer(READ_BACK, deadline), time))
                 : Optional.empty();
         readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions(), time, usual));
+    }
+
+    /**
+     * An endpoint for other records, with this one's session.
+     *
+     * @param values the values that its requests need for a key
+     */
+    HttpPlanEndpoint with(HttpPlan other, SavedValues saved, Function<String, Map<String, String>> values) {
+        return new HttpPlanEndpoint(
+                name, other, deadline, transport, time, saved, true, any -> new HttpUser(user, other, values));
+    }
+
+    HttpPlan plan() {
+        return plan;
+    }
+
+    HttpUser user() {
+        return user;
+    }
+
+    HttpOnce connection(Op.Connection connection) {
+        return new HttpOnce(connection, transport);
+    }
+
+    @Override
+    public Optional<ApiCalls> apiCalls() {
+        return apiCalls;
     }
 
     /** Registered in {@code META-INF/services}. */
@@ -70,7 +128,17 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
 
     @Override
     public ClientSession open(Op.Connection connection) {
-        return new HttpSession(new HttpOnce(connection, transport), usual);
+        return open(connection(connection));
+    }
+
+    ClientSession open(HttpOnce http) {
+        return new HttpSession(http, usual);
+    }
+
+    Reply writeForProof(String key) {
+        try (var session = forCheck()) {
+            return session.write(key, timeout);
+        }
     }
 
     /** The answers to steady checks are no baseline, because they include those of a service that is still starting. */
@@ -104,11 +172,9 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
     /** The first proof reads after a new login. Data that only its own session can see would look lost after each renewal. */
     @Override
     public Reply prove(String written, String neverWritten) {
-        try (var session = forCheck()) {
-            var error = session.write(written, timeout).error();
-            if (!error.isEmpty()) {
-                return Reply.fail(plan.named("write") + " failed: " + error);
-            }
+        var error = writeForProof(written).error();
+        if (!error.isEmpty()) {
+            return Reply.fail(plan.named("write") + " failed: " + error);
         }
         if (!proven) {
             user.logOut();
@@ -190,7 +256,9 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
             usual.endBaseline(notices);
             records.ifPresent(HttpRecords::endBaseline);
             measuredLogins = Optional.of(
-                    plan.login().isEmpty() ? () -> {} : MeasuredLogins.start(user, plan.loginEvery(), time, notices));
+                    plan.login().isEmpty() || generated
+                            ? () -> {}
+                            : MeasuredLogins.start(user, plan.loginEvery(), time, notices));
         }
     }
 
@@ -250,8 +318,15 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
                 if (baseline.equals(usual)) {
                     written.track(source(user, firstReads), key, within);
                 }
+            } else if (generated && ApiCaller.usedUpQuota(sent.lastAnswer())) {
+                usual.notice(
+                        LedgerEvent.Notice.MISTAKE,
+                        "its writes have used up a limit of " + plan.write().get(0)
+                                + ". Raise it, or list that under 'openapi.skip'");
             }
-            return reply;
+            return generated && sent.lastAnswer().status() >= 400
+                    ? reply.withError(reply.error() + " for " + plan.write().get(0))
+                    : reply;
         }
 
         @Override

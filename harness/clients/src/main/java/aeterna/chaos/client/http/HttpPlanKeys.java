@@ -170,8 +170,12 @@ public final class HttpPlanKeys {
     }
 
     private static void rejectIgnored(Arguments client, HttpPlan plan, List<HttpStep> read) {
-        ClientKeys.requireWith(client, WRITE, MENTIONS, STORED, NOT_FOUND, IGNORE, ClientKeys.UNCHECKED_WRITES);
-        ClientKeys.requireWith(client, READ, MENTIONS, STORED, NOT_FOUND, IGNORE);
+        ClientKeys.requireWith(client, WRITE, MENTIONS, STORED, NOT_FOUND, ClientKeys.UNCHECKED_WRITES);
+        ClientKeys.requireWith(client, READ, MENTIONS, STORED, NOT_FOUND);
+        if (client.has(WRITE) || !ApiKeys.generatesWrites(client)) {
+            ClientKeys.requireWith(client, WRITE, IGNORE);
+            ClientKeys.requireWith(client, READ, IGNORE);
+        }
         ClientKeys.requireWith(client, LOGIN, LOGGED_OUT, LOGIN_EVERY);
         if (!read.isEmpty() && !client.has(WRITE) && client.has(EXPECT)) {
             throw client.problem(

@@ -72,6 +72,7 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
     public List<Key<?>> keys() {
         return List.of(
                 HTTP2,
+                ApiKeys.OPENAPI,
                 HttpPlanKeys.EXPECT,
                 HttpPlanKeys.LOGIN,
                 HttpPlanKeys.LOGGED_OUT,
@@ -87,7 +88,17 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
 
     @Override
     public boolean writes(Arguments client) {
-        return declaresWrite(client) && client.has(HttpPlanKeys.READ);
+        return declaresWrite(client) ? client.has(HttpPlanKeys.READ) : generatesRecords(client);
+    }
+
+    @Override
+    public boolean generatesRecords(Arguments client) {
+        return !declaresWrite(client) && ApiKeys.generatesWrites(client);
+    }
+
+    @Override
+    public void validateInExistingCluster(String path, Arguments client) {
+        ApiKeys.validateInExistingCluster(client);
     }
 
     @Override
@@ -98,6 +109,7 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
     @Override
     public boolean mayChangeData(Arguments client) {
         return declaresWrite(client)
+                || ApiKeys.generatesWrites(client)
                 || client.has(HttpPlanKeys.LOGIN)
                 || !HttpPlanKeys.plan("", client).poll().stream().allMatch(HttpStep::safe);
     }
@@ -122,18 +134,26 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
         return endpoint(client, Timekeeper.system());
     }
 
-    CustomEndpoint endpoint(EndpointSpec client, Timekeeper clock) {
+    /** The same on any clock. */
+    public CustomEndpoint endpoint(EndpointSpec client, Timekeeper clock) {
         var transport = HttpTransport.of(client, client.get(HTTP2));
         var keys = new ArrayList<>(keys());
         keys.addAll(List.of(ClientKeys.SECRET, ClientKeys.CONFIG_MAP, ClientKeys.CREDENTIALS_FROM));
         keys.addAll(List.of(ClientKeys.EXPIRY, ClientHeader.HEADERS));
-        return new HttpPlanEndpoint(
+        var arguments = client.read(keys);
+        var endpoint = new HttpPlanEndpoint(
                 client.name(),
                 transport.url(client.address()),
-                HttpPlanKeys.plan(client, client.read(keys)),
+                HttpPlanKeys.plan(client, arguments),
                 client.deadline(),
                 transport,
                 clock);
+        return generatesRecords(arguments)
+                ? new ApiEndpoint(
+                        endpoint,
+                        arguments.find(HttpPlanKeys.IGNORE).orElse(List.of()),
+                        arguments.has(ClientKeys.EXPIRY))
+                : endpoint;
     }
 
     /** Checks that a path stays on the client's Service. A URL, or a path that starts with two slashes, names another host. */

@@ -82,13 +82,13 @@ final class HttpRecords {
         }
     }
 
-    public HttpRecords(HttpPlan plan, UsualAnswers usual, Duration timeout, Timekeeper time) {
+    public HttpRecords(HttpPlan plan, UsualAnswers usual, SavedValues saved, Duration timeout, Timekeeper time) {
         this.time = time;
         this.plan = plan;
         this.usual = usual;
         this.timeout = timeout;
         read = plan.read().orElseThrow();
-        ids = new AssignedIds(plan);
+        ids = new AssignedIds(plan, saved);
         fields = new RecordFields(plan);
         changes = new RecordChanges(fields, time);
         bySavedValue = plan.readsBySavedValue();

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import okhttp3.HttpUrl;
 
@@ -43,7 +44,10 @@ final class HttpUser {
 
     private volatile boolean loginLeavesItsForm;
     private volatile Optional<HttpLogin.LoginAttempt> lastWriter = Optional.empty();
-    private volatile OptionalLong lastFailure = OptionalLong.empty();
+    private final AtomicReference<OptionalLong> lastFailure;
+
+    /** The values that generated requests need for a key. */
+    private final Function<String, Map<String, String>> generated;
 
     public HttpUser(
             HttpPlan plan,
@@ -52,7 +56,7 @@ final class HttpUser {
             Duration loginTimeout,
             Clock clock,
             ClientNotices notices) {
-        this(plan, root, transport, loginTimeout, clock, notices, new ConcurrentHashMap<>());
+        this(plan, root, transport, loginTimeout, clock, notices, new ConcurrentHashMap<>(), key -> Map.of());
     }
 
     private HttpUser(
@@ -62,7 +66,10 @@ final class HttpUser {
             Duration loginTimeout,
             Clock clock,
             ClientNotices notices,
-            Map<HttpUrl, HttpLogin.LoginAttempt> lastLogins) {
+            Map<HttpUrl, HttpLogin.LoginAttempt> lastLogins,
+            Function<String, Map<String, String>> generated) {
+        this.generated = generated;
+        lastFailure = new AtomicReference<>(OptionalLong.empty());
         this.lastLogins = lastLogins;
         this.plan = plan;
         this.root = root;
@@ -71,6 +78,20 @@ final class HttpUser {
         this.clock = clock;
         this.notices = notices;
         login = new HttpLogin(this::logIn, clock, session -> lastLogins.put(root, session));
+    }
+
+    /** The same user with the same session, for other requests. */
+    HttpUser(HttpUser same, HttpPlan plan, Function<String, Map<String, String>> generated) {
+        this.plan = plan;
+        this.generated = generated;
+        root = same.root;
+        transport = same.transport;
+        loginTimeout = same.loginTimeout;
+        clock = same.clock;
+        notices = same.notices;
+        login = same.login;
+        lastLogins = same.lastLogins;
+        lastFailure = same.lastFailure;
     }
 
     private HttpConversation logIn() {
@@ -105,7 +126,7 @@ final class HttpUser {
 
     /** Whether a request has failed within that time. */
     boolean failedWithin(Duration time) {
-        return lastFailure.stream().anyMatch(at -> clock.since(at).compareTo(time) < 0);
+        return lastFailure.get().stream().anyMatch(at -> clock.since(at).compareTo(time) < 0);
     }
 
     /**
@@ -124,10 +145,48 @@ final class HttpUser {
                 ? checkFixedToken(conversation(key, anonymous(), saved).send(http, steps, within))
                 : sendInSession(http, steps, key, saved, within);
         if (sent.reply().outcome() != Op.Outcome.OK && !sent.notFound()) {
-            lastFailure = OptionalLong.of(clock.nanos());
+            lastFailure.set(OptionalLong.of(clock.nanos()));
             notices.notice(sent.lastAnswer().rateLimited() ? Notice.RATE_LIMITED : Notice.FAILED_OTHERWISE, "");
         }
         return sent;
+    }
+
+    /** Sends a request that is not measured. Its rejection may only mean that this user lacks a right, so the session stays. */
+    HttpConversation sendAside(HttpOnce http, HttpStep step, String key, Map<String, String> values, Duration within) {
+        if (plan.login().isEmpty()) {
+            return conversation(key, anonymous(), values).send(http, List.of(step), within);
+        }
+        var session = login.session();
+        var conversation = conversation(key, session.conversation().values(), values);
+        if (!session.succeeded()) {
+            return conversation.failed(loginFailure(session.conversation()));
+        }
+        if (conversation.send(http, List.of(step), within).reply().outcome() == Op.Outcome.OK) {
+            login.served(session);
+        }
+        return conversation;
+    }
+
+    /** Sends a request without cookies, and with no other header of the client than {@code Host}. */
+    HttpConversation sendAnonymously(
+            HttpOnce http, HttpStep step, String key, Map<String, String> values, Duration within) {
+        var host = new HashMap<>(plan.headers());
+        host.keySet().removeIf(name -> !name.equalsIgnoreCase("Host"));
+        return new HttpConversation(
+                        plan.with(List.of(), Optional.empty(), host),
+                        root,
+                        transport.redaction(),
+                        new RequestValues(key, values, Map.of()))
+                .send(http, List.of(step), within);
+    }
+
+    /** Logs in again, if the client has a login. If that fails, it keeps the session and returns the error. */
+    Optional<String> renewSession() {
+        return plan.login().isEmpty()
+                ? Optional.empty()
+                : Optional.of(login.renew(login.session()))
+                        .filter(attempt -> !attempt.succeeded())
+                        .map(attempt -> attempt.conversation().reply().error());
     }
 
     private HttpConversation sendInSession(
@@ -237,7 +296,8 @@ final class HttpUser {
                         notices.notice(kind, text);
                     }
                 },
-                lastLogins);
+                lastLogins,
+                generated);
         user.login.adopt(login);
         return user;
     }
@@ -287,6 +347,7 @@ final class HttpUser {
 
     private HttpConversation conversation(String key, RequestValues session, Map<String, String> saved) {
         var values = new HashMap<>(session.values());
+        values.putAll(generated.apply(key));
         values.putAll(saved);
         return new HttpConversation(
                 plan, root, transport.redaction(), new RequestValues(key, values, session.cookies()));

@@ -1,5 +1,6 @@
 package aeterna.chaos.custom.connect;
 
+import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.SteadyCheck;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -93,16 +95,24 @@ public final class NodePortClients implements ClientPlacement {
 
     @Override
     public Workload clients() {
-        return clientsWithout(Set.of());
+        return clientsWithout(Set.of(), Map.of());
     }
 
-    /** The workload of all clients except the named ones. */
-    public Workload clientsWithout(Set<String> removed) {
+    /**
+     * The workload of all clients except the named ones.
+     *
+     * @param released the OpenAPI documents of the version that the fault deploys, by client
+     */
+    public Workload clientsWithout(Set<String> removed, Map<String, ApiSource> released) {
         return Workload.together(IntStream.range(0, endpoints.size())
                 .filter(number -> !removed.contains(file.clients().get(number).name()))
                 .mapToObj(number -> {
                     var client = file.clients().get(number);
-                    var workload = file.work(client).through(endpoints.get(number));
+                    var workload = file.work(client)
+                            .through(
+                                    endpoints.get(number),
+                                    client.api(),
+                                    Optional.ofNullable(released.get(client.name())));
                     return client.hasOwnRate() ? workload : new DefaultRates(workload);
                 })
                 .toArray(Workload[]::new));

@@ -123,7 +123,8 @@ public final class PodClients implements ClientPlacement {
                 ? client.port()
                 : client.serviceRef().port(objects.service(client)).get("port").text();
         var address = client.service() + "." + client.namespace(file.namespace()) + ".svc:" + port;
-        return new PlannedClient(client.protocol().name(), objects.endpoint(client, address), file.work(client));
+        return new PlannedClient(
+                client.protocol().name(), objects.endpoint(client, address), file.work(client), client.api());
     }
 
     @Override

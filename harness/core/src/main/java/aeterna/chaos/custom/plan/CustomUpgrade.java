@@ -127,7 +127,7 @@ record CustomUpgrade(CustomPlan reference, CustomPlan release, UpgradeData data)
         var objectives = clients().objectives(promised);
         var experiment = Experiment.that(release.file().name() + " keeps its promises: " + NAME)
                 .steadyWhen(ready)
-                .under(stack.clientsWithout(removed, objectives))
+                .under(stack.clientsWithout(removed, clients().releasedApis(), objectives))
                 .abortUnless(stack.clientHealthChecks())
                 .watchedBy(stack.followingServices())
                 .promise(clients().promises(promised).toArray(Promise[]::new));

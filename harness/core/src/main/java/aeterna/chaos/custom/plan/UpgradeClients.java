@@ -1,5 +1,6 @@
 package aeterna.chaos.custom.plan;
 
+import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.stackfile.CheckSpec;
 import aeterna.chaos.stackfile.ClientSpec;
@@ -39,6 +40,24 @@ record UpgradeClients(StackFile reference, StackFile release) {
         var added = new TreeSet<>(definitions(release).keySet());
         added.removeAll(definitions(reference).keySet());
         return added;
+    }
+
+    /** The release's OpenAPI documents, by the name that the reference has for their client. */
+    Map<String, ApiSource> releasedApis() {
+        var before = definitions(reference);
+        var now = definitions(release);
+        var apis = new TreeMap<String, ApiSource>();
+        for (var client : release.clients()) {
+            client.api()
+                    .ifPresent(api -> before.forEach((name, definition) -> {
+                        if (now.containsKey(name)
+                                ? name.equals(client.name())
+                                : definition.equals(now.get(client.name()))) {
+                            apis.put(name, api);
+                        }
+                    }));
+        }
+        return apis;
     }
 
     boolean noneRemains() {

@@ -5,6 +5,7 @@ import aeterna.chaos.format.TextStyle;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.report.ExercisedLines;
 import aeterna.chaos.report.ExperimentResult;
 import aeterna.chaos.report.FixTrial;
 import aeterna.chaos.report.Measure;
@@ -183,6 +184,9 @@ public final class ConsoleResults {
         for (var note : footnotes) {
             layout.hanging("[" + number(note) + "] ", TextStyle.FAINT, note).forEach(this::print);
         }
+        ExercisedLines.of(report.histories())
+                .forEach(row -> layout.hanging(row.label() + ": ", TextStyle.FAINT, row.text())
+                        .forEach(this::print));
         var conditions =
                 verbose ? VerdictConditions.of(report.histories()) : VerdictConditions.inBrief(report.histories());
         Stream.concat(conditions.stream().map(line -> "Conditions: " + line), TrialEvidence.sentence(all).stream())

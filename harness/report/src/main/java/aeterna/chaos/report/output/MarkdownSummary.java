@@ -3,6 +3,7 @@ package aeterna.chaos.report.output;
 import aeterna.chaos.format.Html;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.report.ExercisedLines;
 import aeterna.chaos.report.ExperimentResult;
 import aeterna.chaos.report.FixTrial;
 import aeterna.chaos.report.Headline;
@@ -46,6 +47,8 @@ public final class MarkdownSummary {
         var subject = new RunSubject(report.histories());
         file.paragraph("**Release:** " + escape(subject.release())
                 + subject.load().map(load -> "<br>**Load:** " + escape(load)).orElse(""));
+        ExercisedLines.of(report.histories())
+                .forEach(row -> file.paragraph("**" + row.label() + ":** " + escape(row.text())));
         file.results(
                 "Unexpected results",
                 RESULT_BYTES,

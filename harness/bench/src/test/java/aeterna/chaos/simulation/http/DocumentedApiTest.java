@@ -1,0 +1,408 @@
+package aeterna.chaos.simulation.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.check.Promises;
+import aeterna.chaos.client.ApiSource;
+import aeterna.chaos.client.CustomEndpoint;
+import aeterna.chaos.client.http.HttpProtocol;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.custom.connect.ClientSecrets;
+import aeterna.chaos.fakes.FakeFault;
+import aeterna.chaos.fakes.FakeTestbed;
+import aeterna.chaos.fakes.Rig;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.PreparedUpgrade;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Exercised;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.Observation;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Remark;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Witness;
+import aeterna.chaos.model.testbed.Capability;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.stackfile.ClientSpec;
+import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import javax.net.ServerSocketFactory;
+import mockwebserver3.MockWebServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The client of an OpenAPI document, with the real parser, runner and judge, against a server on the loopback interface. */
+class DocumentedApiTest {
+    private static final String CLIENT = """
+            stack: shop
+            clients:
+              api:
+                http: "shop:80/health"
+                every: 500ms
+                deadline: 20s
+                login: {to: /login, post: "", save: {token: $.token}}
+                loginEvery: 2s
+                headers: {Authorization: "Bearer ${token}"}
+                openapi: %s
+            promises: {recoveryTime: 10s, redundancyTime: 1m, noDataLoss: [%s]}
+            """;
+
+    @TempDir
+    Path folder;
+
+    private final DocumentedShop shop = new DocumentedShop();
+    private final MockWebServer server = new MockWebServer();
+    private Rig rig;
+    private StackFile file;
+    private CustomEndpoint endpoint;
+    private Optional<ApiSource> release = Optional.empty();
+
+    @BeforeEach
+    void start() throws IOException {
+        server.setDispatcher(shop);
+        server.setServerSocketFactory(new PromptServerSockets());
+        server.start(InetAddress.getLoopbackAddress(), 0);
+        try (var text = getClass().getResourceAsStream("/openapi/shop.yaml")) {
+            shop.document = new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        Files.writeString(folder.resolve("shop.yaml"), shop.document);
+        rig = new Rig(folder);
+        client("shop.yaml", "api");
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private StackFile stackFile(String openapi, String writers) {
+        return StackFile.read(Yaml.parse("stack.yaml", CLIENT.formatted(openapi, writers)), folder);
+    }
+
+    private void client(String openapi, String writers) {
+        file = stackFile(openapi, writers);
+        var secrets = new ClientSecrets((namespace, name) -> Map.of(), "shop", spec());
+        endpoint = new HttpProtocol(false).endpoint(secrets.endpoint("127.0.0.1:" + server.getPort()), rig.time);
+    }
+
+    private ClientSpec spec() {
+        return file.clients().get(0);
+    }
+
+    private Experiment experiment() {
+        return Experiment.that("the shop serves")
+                .steadyWhen(rig.check("ready"))
+                .under(file.work(spec()).through(endpoint, spec().api(), release))
+                .promise(Promises.servedAgainWithin(Duration.ofSeconds(10)));
+    }
+
+    private History run(Experiment experiment) {
+        return rig.runner(new FakeTestbed(rig.machines, Set.of(Capability.values())))
+                .run(experiment)
+                .history();
+    }
+
+    private History fault(Runnable damage) {
+        return run(experiment().inject(new FakeFault().doing(damage::run)));
+    }
+
+    private History upgrade(Runnable deploy) {
+        return run(experiment().inject(new Release(deploy).untilServed()));
+    }
+
+    private static Finding operations(History history) {
+        return history.all(Finding.class)
+                .filter(finding -> finding.id().equals("operations"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(history.judged().toString()));
+    }
+
+    private static void assertHeld(History history) {
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(Verdict.HELD);
+    }
+
+    private static Exercised exercised(History history) {
+        return Exercised.of(history).get(0);
+    }
+
+    @Test
+    void aHarmlessReleasePassesTwiceAndSaysWhatWasLeftOut() {
+        var first = upgrade(() -> {});
+        var second = fault(() -> {});
+
+        for (var history : List.of(first, second)) {
+            assertHeld(history);
+            assertThat(Ledger.found(history)).isGreaterThan(50);
+            assertThat(exercised(history).requests())
+                    .containsExactlyInAnyOrder(
+                            "GET /api/products",
+                            "POST /api/products",
+                            "GET /api/products/{id}",
+                            "PUT /api/products/{id}",
+                            "DELETE /api/products/{id}",
+                            "POST /api/orders",
+                            "GET /api/orders/{id}",
+                            "GET /api/report",
+                            "POST /api/invitations");
+            assertThat(exercised(history).leftOut())
+                    .containsOnlyKeys(
+                            "DELETE /api/orders",
+                            "POST /api/profile",
+                            "GET /api/weather",
+                            "POST /api/logout",
+                            "POST /api/leave",
+                            "POST /api/season");
+        }
+        assertThat(shop.calls)
+                .doesNotContainKeys("DELETE /orders", "POST /logout")
+                .containsEntry("POST /leave", 1)
+                .containsEntry("POST /season", 1);
+    }
+
+    @Test
+    void operationsThatFailOnlyWithTheReleaseAreBrokenByName() {
+        var history = upgrade(() -> {
+            shop.fail("POST /invitations", 422, "the field 'role' is required");
+            shop.defects.put(
+                    "GET /report",
+                    request -> Optional.of(DocumentedShop.answer(500, "no column"))
+                            .filter(any -> request.getUrl().querySize() > 0));
+        });
+
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(operations(history).because()).contains("GET /api/report", "POST /api/invitations");
+        assertThat(operations(history).remarks())
+                .map(Remark::text)
+                .hasSize(2)
+                .anyMatch(text -> text.contains("no column"));
+    }
+
+    @Test
+    void aBrokenCreationIsNamedAlthoughTheUpgradeIsAbandoned() {
+        var history = upgrade(() -> shop.fail("POST /products", 500, ""));
+
+        assertThat(history.healedAt()).isEmpty();
+        assertThat(operations(history).because()).contains("POST /api/products").doesNotContain("DELETE", "PUT");
+    }
+
+    @Test
+    void anOperationThatKeepsFailingAfterAFaultIsBroken() {
+        var history = fault(() -> shop.fail("DELETE /products/*", 503, ""));
+
+        assertThat(operations(history).verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(operations(history).because()).contains("DELETE /api/products/{id}");
+    }
+
+    @Test
+    void aLostFieldIsBrokenWhileTheDocumentPromisesIt() {
+        client("shop.yaml", "");
+        var history = upgrade(() -> shop.hiddenFields.addAll(List.of("rating", "revenue")));
+
+        assertThat(operations(history).verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(operations(history).because()).contains("GET /api/report", "POST /api/products");
+    }
+
+    private String withoutRatingAndInvitations() {
+        return shop.document.replaceAll("(?m)^ *(rating|/invitations):.*\n", "");
+    }
+
+    private void assertDropsFailNothing(String document) {
+        var history = upgrade(() -> {
+            shop.document = document;
+            shop.hiddenFields.add("rating");
+            shop.fail("POST /invitations", 404, "");
+        });
+
+        assertHeld(history);
+        assertThat(exercised(history).dropped())
+                .contains(
+                        "POST /api/invitations",
+                        "'rating' of GET /api/products/{id}",
+                        "'[].rating' of GET /api/products");
+        assertThat(exercised(history).leftOut()).containsKey("POST /api/invitations");
+    }
+
+    @Test
+    void whatTheReleasesFileDropsFailsNothing() throws IOException {
+        Files.writeString(folder.resolve("next.yaml"), withoutRatingAndInvitations());
+        release = stackFile("next.yaml", "api").clients().get(0).api();
+        assertDropsFailNothing(shop.document);
+    }
+
+    @Test
+    void whatAServedDocumentDropsFailsNothing() {
+        client("{get: /document}", "api");
+        release = spec().api();
+        assertDropsFailNothing(withoutRatingAndInvitations());
+    }
+
+    @Test
+    void lostRecordsAreFound() {
+        var history = fault(shop.orders::clear);
+
+        assertThat(history.all(Finding.class).filter(Finding::lostData)).isNotEmpty();
+        assertThat(history.all(Finding.class).map(Finding::id)).doesNotContain("operations");
+    }
+
+    @Test
+    void rateLimitsStrayErrorsAndOptionalFieldsFailNothing() {
+        var history = fault(() -> {
+            shop.fail("POST /invitations", 429, "");
+            shop.fail("PUT /products/*", 403, "quota exceeded");
+            shop.hiddenFields.add("running");
+            var calls = shop.calls.get("DELETE /products/*");
+            shop.defects.put(
+                    "DELETE /products/*",
+                    any -> Optional.of(DocumentedShop.answer(500, ""))
+                            .filter(stray -> shop.calls.get("DELETE /products/*") < calls + 4));
+        });
+
+        assertHeld(history);
+        assertThat(exercised(history).leftOut()).containsKeys("POST /api/invitations", "PUT /api/products/{id}");
+    }
+
+    @Test
+    void aRefusalThatTheClientMayHaveCausedIsVoid() {
+        var history = fault(() -> shop.fail("POST /invitations", 409, "already invited"));
+
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.VOID);
+        assertThat(history.judged().reason()).isEqualTo(Reason.CLIENT_FAILED);
+    }
+
+    @Test
+    void aQuotaThatTheWritesUseUpIsVoid() {
+        var history = fault(() -> shop.fail("POST /orders", 403, "quota exceeded"));
+
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.VOID);
+        assertThat(history.judged().reason()).isEqualTo(Reason.CLIENT_FAILED);
+    }
+
+    @Test
+    void withoutConsentItOnlyReads() {
+        client("{file: shop.yaml, writes: false, skip: /api/weather}", "");
+
+        assertHeld(fault(() -> {}));
+        assertThat(shop.calls.keySet()).containsOnly("POST /login", "GET /health", "GET /products", "GET /report");
+    }
+
+    @Test
+    void anOperationThatLocksTheUserOutIsNotChargedToTheFault() {
+        client("shop.yaml", "");
+        shop.defects.put("POST /invitations", any -> {
+            shop.fail("POST /login", 401, "unknown user");
+            return Optional.empty();
+        });
+
+        assertThat(fault(() -> {}).injectedAt()).isEmpty();
+    }
+
+    @Test
+    void aDataCheckWithoutRecordsProvesNothing() {
+        shop.fail("POST /products", 403, "not for this user");
+        var history = fault(() -> {});
+
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.VOID);
+        assertThat(history.judged().because()).contains("POST /api/products", "not for this user");
+        assertThat(history.injectedAt()).isEmpty();
+    }
+
+    /** The server writes a response in two parts, and the second would wait 40 ms on a reused connection. */
+    private static final class PromptServerSockets extends ServerSocketFactory {
+        @Override
+        public ServerSocket createServerSocket() throws IOException {
+            return new ServerSocket() {
+                @Override
+                public Socket accept() throws IOException {
+                    var socket = super.accept();
+                    socket.setTcpNoDelay(true);
+                    return socket;
+                }
+            };
+        }
+
+        @Override
+        public ServerSocket createServerSocket(int port) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ServerSocket createServerSocket(int port, int backlog) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ServerSocket createServerSocket(int port, int backlog, InetAddress address) {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    /** Its rollback removes every defect. */
+    private final class Release implements HeldFault, PreparedUpgrade {
+        private final Runnable deploy;
+        private final String earlierDocument = shop.document;
+        private boolean deployed;
+
+        Release(Runnable deploy) {
+            this.deploy = deploy;
+        }
+
+        @Override
+        public Set<Capability> requires() {
+            return Set.of(Capability.CHANGES);
+        }
+
+        @Override
+        public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
+            return this;
+        }
+
+        @Override
+        public Injected planned() {
+            return new Injected(BlastRadius.none(), List.of());
+        }
+
+        @Override
+        public Witness witness() {
+            return () -> new Observation(deployed ? Observation.Extent.LANDED : Observation.Extent.NOTHING, "shop");
+        }
+
+        @Override
+        public void inject(Timekeeper time) {
+            deployed = true;
+            deploy.run();
+        }
+
+        @Override
+        public void rollBack(Timekeeper time) {
+            deployed = false;
+            shop.defects.clear();
+            shop.hiddenFields.clear();
+            shop.document = earlierDocument;
+        }
+
+        @Override
+        public String toString() {
+            return "deploy the release";
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package aeterna.chaos.client;
+
+import aeterna.chaos.model.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+
+/**
+ * What a client needs of an OpenAPI document. It is plain data, so that a probe needs no parser.
+ *
+ * @param secured whether the document asks for credentials
+ */
+public record ApiDescription(List<ApiOperation> operations, boolean secured) {
+    /** The limit for a document's text. */
+    public static final int MOST_BYTES = 8 << 20;
+
+    /** The segment of a field's path that stands for the elements of a list. */
+    public static final String ELEMENTS = "[]";
+
+    /**
+     * One method of one path.
+     *
+     * @param obstacle why no request could be generated; otherwise empty
+     * @param requests the alternatives, the most promising first
+     * @param fields the paths of the fields that a successful answer may have, such as {@code items.[].id}
+     * @param requiredFields those that it must have
+     */
+    public record ApiOperation(
+            String method,
+            String path,
+            String obstacle,
+            List<ApiRequest> requests,
+            List<String> fields,
+            Set<String> requiredFields) {
+
+        /** The same for any two spellings of one path. */
+        public static String routeOf(String path) {
+            return path.replaceAll("\\{[^}]*}", "*").replaceFirst("/$", "");
+        }
+
+        public String route() {
+            return routeOf(path);
+        }
+
+        /** What identifies it in another version of the document. */
+        public String identity() {
+            return method + " " + route();
+        }
+
+        /** Whether its method promises to change nothing. */
+        public boolean safe() {
+            return List.of("GET", "HEAD", "OPTIONS").contains(method);
+        }
+
+        /** Whether it reads one record of what that operation creates. */
+        public boolean readsRecordOf(ApiOperation creation) {
+            return method.equals("GET") && creation.method.equals("POST") && route().equals(creation.route() + "/*");
+        }
+
+        @Override
+        public String toString() {
+            return method + " " + path;
+        }
+    }
+
+    /**
+     * The templates of a request. They may have {@code ${letters}}, a {@link FreshValue}, or the name of a reference.
+     *
+     * @param path with the query
+     */
+    public record ApiRequest(
+            boolean optionalFields,
+            String path,
+            Optional<String> body,
+            Map<String, String> form,
+            Map<String, String> headers,
+            Map<String, RecordReference> references) {}
+
+    /**
+     * The id of a record that must exist.
+     *
+     * @param collection the route that creates or lists such records
+     * @param field what the document calls the id
+     * @param example the document's own value; may be empty
+     */
+    public record RecordReference(String collection, String field, boolean inPath, String example) {}
+
+    /** Parses a document with the reader on the class path. */
+    public static ApiDescription read(String name, String text, Optional<String> basePath) {
+        if (text.length() > MOST_BYTES) {
+            throw tooLarge(name);
+        }
+        return ServiceLoader.load(ApiDocumentReader.class)
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        "the parser of OpenAPI documents is not on the class path",
+                        "Add the dependency aeterna-chaos-drivers."))
+                .read(name, text, basePath);
+    }
+
+    /** The error for a text above the limit. */
+    public static Problem tooLarge(String name) {
+        return new Problem(
+                name + " is larger than " + (MOST_BYTES >> 20) + " MiB, the limit for an OpenAPI document",
+                "Split it, and give each part its own client.");
+    }
+}

@@ -1,0 +1,89 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.ApiDescription.ApiOperation;
+import aeterna.chaos.client.ApiDescription.ApiRequest;
+import aeterna.chaos.client.ApiDescription.RecordReference;
+import aeterna.chaos.client.ExpectedAnswer;
+import aeterna.chaos.client.http.ApiScope.CallRole;
+import aeterna.chaos.model.OperationResult;
+import aeterna.chaos.model.OperationResult.CallOutcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** One generated request of an operation, and the documented fields that all its answers had before the fault. */
+final class ApiCall {
+    /** The document says what an answer must have, so the usual comparison of answers is off. */
+    private static final HttpStep.ResponseCheck ANY_SUCCESS =
+            new HttpStep.ResponseCheck(ExpectedAnswer.SUCCESS, Optional.empty(), Map.of());
+
+    final ApiOperation operation;
+    final ApiRequest request;
+    final CallRole role;
+    private final List<String> usualFields;
+
+    ApiCall(ApiOperation operation, ApiRequest request, CallRole role) {
+        this.operation = operation;
+        this.request = request;
+        this.role = role;
+        usualFields = new ArrayList<>(operation.fields());
+    }
+
+    /** @param clientHeaders they take precedence over generated ones */
+    HttpStep step(Set<String> clientHeaders, Map<String, Capture> saves) {
+        var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(request.headers());
+        clientHeaders.stream()
+                .filter(name -> !name.equalsIgnoreCase("Content-Type"))
+                .forEach(headers::remove);
+        return new HttpStep(
+                operation.method(),
+                request.path(),
+                request.body(),
+                request.form(),
+                headers,
+                Optional.of(ANY_SUCCESS),
+                saves);
+    }
+
+    /** The innermost record that its path names, with the name of its placeholder. */
+    Optional<Map.Entry<String, RecordReference>> subject() {
+        return request.references().entrySet().stream()
+                .filter(reference -> reference.getValue().inPath())
+                .max(Comparator.comparingInt(
+                        reference -> reference.getValue().collection().length()));
+    }
+
+    void learnFields(HttpAnswer answer) {
+        var json = answer.json();
+        usualFields.removeIf(field -> !AnswerFields.has(json, field));
+    }
+
+    /** The result of a successful request after the fault. */
+    OperationResult compare(HttpAnswer answer, Set<String> unpromised) {
+        var json = answer.json();
+        var lost = usualFields.stream()
+                .filter(field -> !unpromised.contains(field) && AnswerFields.lacks(json, field))
+                .toList();
+        // The same request creates the same record, so its optional fields do not depend on other data.
+        var ownRecord = role == CallRole.CREATE || operation.route().endsWith("*");
+        return lost.stream()
+                .filter(field -> ownRecord || operation.requiredFields().contains(field))
+                .findFirst()
+                .map(field -> lacking(CallOutcome.FAILED, field))
+                .or(() -> lost.stream().findFirst().map(field -> lacking(CallOutcome.LACKED_OPTIONAL_FIELD, field)))
+                .orElseGet(() -> result(CallOutcome.WORKED, ""));
+    }
+
+    private OperationResult lacking(CallOutcome outcome, String field) {
+        return result(outcome, "the answer lacks '" + AnswerFields.shown(field) + "', which the document promises");
+    }
+
+    OperationResult result(CallOutcome outcome, String text) {
+        return new OperationResult(operation.toString(), request.optionalFields(), outcome, text);
+    }
+}

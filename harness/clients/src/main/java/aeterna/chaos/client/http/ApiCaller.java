@@ -1,0 +1,199 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.ApiDescription.RecordReference;
+import aeterna.chaos.client.CustomEndpoint;
+import aeterna.chaos.client.FreshValue;
+import aeterna.chaos.client.http.ApiScope.CallRole;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.OperationResult;
+import aeterna.chaos.model.OperationResult.CallOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Sends generated requests, each with new values, and gives them the ids that they need. A request that changes data gets only records
+ * of the current round, which no ledger has. Not thread-safe.
+ */
+final class ApiCaller implements AutoCloseable {
+    private static final Pattern LIMIT = Pattern.compile(
+            "(?i)rate.?limit|too many|quota|maximum number|throttl|limit (is |was )?(reached|exceeded)");
+    private static final Pattern TAKEN = Pattern.compile("(?i)duplicate (key|entry)|unique constraint");
+
+    private final HttpPlanEndpoint client;
+    private final ApiScope scope;
+    private final HttpOnce http;
+    private final Duration timeout;
+    private final KnownRecords kept;
+    private final List<ApiCall> creations;
+    private KnownRecords round;
+
+    /**
+     * The answer to one request.
+     *
+     * @param answer {@link HttpAnswer#NONE} if it was not sent, or got none
+     */
+    record SentCall(OperationResult result, HttpAnswer answer, boolean loggedOut) {
+        boolean worked() {
+            return result.outcome() == CallOutcome.WORKED;
+        }
+    }
+
+    /**
+     * Until the first {@link #newRound}, what it creates enters the kept records.
+     *
+     * @param kept records from before the fault, which are only read
+     * @param creations the requests that are known to create a record
+     */
+    ApiCaller(HttpPlanEndpoint client, ApiScope scope, KnownRecords kept, List<ApiCall> creations, Duration timeout) {
+        this.client = client;
+        this.scope = scope;
+        this.kept = kept;
+        this.creations = creations;
+        this.timeout = timeout;
+        round = kept;
+        // With new connections, the tries of one request reach several pods, and none meets a connection that the fault
+        // broke.
+        http = client.connection(Op.Connection.NEW);
+    }
+
+    /** A key that no other request has. */
+    static String newKey() {
+        return CustomEndpoint.KEY_PREFIX + UUID.randomUUID().toString().substring(10);
+    }
+
+    void newRound() {
+        round = new KnownRecords();
+    }
+
+    /** @param check judges a successful answer */
+    SentCall call(ApiCall call, Function<HttpAnswer, OperationResult> check) {
+        if (call.role == CallRole.DELETE) {
+            return send(call, withRecordToDelete(call), check);
+        }
+        if (!call.operation.safe() || call.request.references().isEmpty()) {
+            return send(call, round, check);
+        }
+        // An old record shows more, but it may have expired, or be in another state.
+        var old = send(call, kept, check);
+        return old.worked() || old.answer().status() >= 500 ? old : send(call, round, check);
+    }
+
+    SentCall call(ApiCall call) {
+        return call(call, any -> call.result(CallOutcome.WORKED, ""));
+    }
+
+    /** Reads a kept record. */
+    SentCall callOnKept(ApiCall call) {
+        return send(call, kept, any -> call.result(CallOutcome.WORKED, ""));
+    }
+
+    /** Other records may refer to those of the round, and later requests need them. */
+    private KnownRecords withRecordToDelete(ApiCall deletion) {
+        var collection = deletion.subject().orElseThrow().getValue().collection();
+        var records = round.without(collection);
+        creations.stream()
+                .filter(creation -> creation.operation.route().equals(collection))
+                .findFirst()
+                .ifPresent(creation -> send(creation, records, any -> creation.result(CallOutcome.WORKED, "")));
+        return records;
+    }
+
+    /** The ids of the kept records that a request needs, as far as they are known. */
+    Map<String, String> keptIds(ApiCall call) {
+        return ids(call, kept);
+    }
+
+    private Map<String, String> ids(ApiCall call, KnownRecords records) {
+        var ids = new HashMap<String, String>();
+        call.request
+                .references()
+                .forEach((name, reference) -> id(call, reference, records).ifPresent(id -> ids.put(name, id)));
+        return ids;
+    }
+
+    private Optional<String> id(ApiCall call, RecordReference reference, KnownRecords records) {
+        var safe = call.operation.safe();
+        // A POST may return the record that exists already, such as the user's cart.
+        var own = records.createdId(reference)
+                .filter(id -> safe
+                        || call.role == CallRole.CREATE
+                        || !kept.createdId(reference).equals(Optional.of(id)));
+        if (own.isPresent() || !(safe || (!reference.inPath() && scope.isCatalogue(reference.collection())))) {
+            return own;
+        }
+        // Another record than the one from before the fault could be in any state.
+        return kept.createdId(reference).isPresent()
+                ? Optional.empty()
+                : records.listedId(reference)
+                        .or(() -> Optional.of(reference.example()).filter(example -> !example.isEmpty()));
+    }
+
+    private SentCall send(ApiCall call, KnownRecords records, Function<HttpAnswer, OperationResult> check) {
+        var values = ids(call, records);
+        var missing = new ArrayList<>(call.request.references().keySet());
+        missing.removeAll(values.keySet());
+        if (!missing.isEmpty()) {
+            var collection = call.request.references().get(missing.get(0)).collection();
+            return new SentCall(
+                    call.result(CallOutcome.NOT_EXERCISED, "needs a record of " + collection), HttpAnswer.NONE, false);
+        }
+        var key = newKey();
+        values.putAll(FreshValue.all(key));
+        var sent = client.user().sendAside(http, step(call), key, values, timeout);
+        var answer = sent.lastAnswer();
+        if (sent.reply().outcome() != Op.Outcome.OK) {
+            return new SentCall(call.result(failure(answer), sent.reply().error()), answer, sent.loggedOut());
+        }
+        if (call.role == CallRole.CREATE) {
+            records.created(call.operation.route(), answer);
+        } else if (call.role == CallRole.LIST && !call.request.optionalFields()) {
+            records.listed(call.operation.route(), answer);
+        }
+        return new SentCall(check.apply(answer), answer, false);
+    }
+
+    private HttpStep step(ApiCall call) {
+        return call.step(client.plan().headers().keySet(), Map.of());
+    }
+
+    /** Whether a read that works for the client is refused without its credentials. */
+    boolean needsLogin(ApiCall read) {
+        var key = newKey();
+        var values = keptIds(read);
+        values.putAll(FreshValue.all(key));
+        return client.user()
+                .sendAnonymously(http, step(read), key, values, timeout)
+                .loggedOut();
+    }
+
+    /** Whether it reports a limit with another status than 429. */
+    static boolean usedUpQuota(HttpAnswer answer) {
+        return answer.status() / 100 == 4
+                && !answer.rateLimited()
+                && (answer.headers().get("Retry-After") != null
+                        || LIMIT.matcher(answer.body()).find());
+    }
+
+    private static CallOutcome failure(HttpAnswer answer) {
+        var status = answer.status();
+        if (status / 100 != 4) {
+            return TAKEN.matcher(answer.body()).find() ? CallOutcome.REFUSED : CallOutcome.FAILED;
+        }
+        if (answer.rateLimited() || usedUpQuota(answer)) {
+            return CallOutcome.NOT_EXERCISED;
+        }
+        return status == 404 || status == 405 ? CallOutcome.FAILED : CallOutcome.REFUSED;
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

@@ -1,0 +1,39 @@
+package aeterna.chaos.model;
+
+/**
+ * How one generated request of an API's operation fared in one pass.
+ *
+ * @param operation such as {@code GET /orders/{id}}
+ * @param optionalFields whether the request had the optional fields and parameters too
+ * @param text the last error, or why it was not called; empty if it worked
+ */
+public record OperationResult(String operation, boolean optionalFields, CallOutcome outcome, String text) {
+
+    /** When a client called the operations. */
+    public enum CallPass {
+        /** Only the requests that worked every time in this pass are sent in later ones. */
+        BEFORE_FAULT,
+        BEFORE_REMOVAL,
+        AT_END
+    }
+
+    /** After the fault, a request has worked if any of its tries has. */
+    public enum CallOutcome {
+        WORKED,
+        /** No answer, a server error, a missing route, or an answer without a field that it must have. */
+        FAILED,
+        /** Any other 4xx. The client's earlier requests may explain it, as with a unique constraint. */
+        REFUSED,
+        /** The answer lacks an optional field, which may depend on the data. */
+        LACKED_OPTIONAL_FIELD,
+        /** It was not sent, or met a rate limit. It proves nothing. */
+        NOT_EXERCISED,
+        /** The pass ended before it had enough tries. */
+        UNDECIDED
+    }
+
+    /** Whether it is about the same request. */
+    public boolean sameRequest(OperationResult other) {
+        return operation.equals(other.operation) && optionalFields == other.optionalFields;
+    }
+}
