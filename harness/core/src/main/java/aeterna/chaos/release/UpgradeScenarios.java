@@ -1,8 +1,5 @@
 package aeterna.chaos.release;
 
-import aeterna.chaos.session.ResolvedVersion;
-import aeterna.chaos.stack.adapt.Adaptations;
-import java.util.stream.Stream;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.HeldFault;
@@ -14,10 +11,12 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.plan.UpgradePlan;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.session.ResolvedVersion;
 import aeterna.chaos.session.StackUnderTest;
 import aeterna.chaos.session.StackVersions;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Selection;
+import aeterna.chaos.stack.adapt.Adaptations;
 import aeterna.chaos.stack.images.TestbedImages;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.trials.Scenario;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The upgrade from the installed reference to the release, and its control.
@@ -89,11 +89,14 @@ public record UpgradeScenarios(
 
     /** The testbed also supplies a misspelled class or label, with which production could not schedule the release. */
     private void reportNewAssumptions(List<String> ofReference, ResolvedVersion release) {
-        var productionHas = release.request().own().map(own -> own.file().productionHas()).orElse(List.of());
+        var productionHas =
+                release.request().own().map(own -> own.file().productionHas()).orElse(List.of());
         assumptions()
                 .filter(name -> !ofReference.contains(name) && !productionHas.contains(name))
-                .forEach(name -> unproven.accept("whether production has '" + name + "', which the testbed supplied"
-                        + " and the reference did not need. If it does, list it under 'productionHas' in the stack file"));
+                .forEach(
+                        name -> unproven.accept(
+                                "whether production has '" + name + "', which the testbed supplied"
+                                        + " and the reference did not need. If it does, list it under 'productionHas' in the stack file"));
     }
 
     private Stream<String> assumptions() {

@@ -36,6 +36,7 @@ class UpgradeTrialsTest implements TrialStage {
     private final List<Entry> locks = new ArrayList<>();
     private String kind = "Deployment";
     private long waitedMillis;
+    private long controlWaitedMillis;
     private boolean installed;
 
     @Override
@@ -55,7 +56,12 @@ class UpgradeTrialsTest implements TrialStage {
                                 nextUpgrades,
                                 (length, down) -> upgrades.upgraded(length, down, waitedMillis, kind)
                                         .with(locks.toArray(Entry[]::new)))
-                        : attempt(controls, trial, nextControls, controls::disrupted));
+                        : attempt(
+                                controls,
+                                trial,
+                                nextControls,
+                                (length, down) ->
+                                        controls.disrupted(length, down, Math.min(down, controlWaitedMillis))));
     }
 
     /** An outcome is the seconds of disruption and of downtime, such as 9/1. The last one repeats. */
@@ -113,6 +119,18 @@ class UpgradeTrialsTest implements TrialStage {
 
         assertThat(run(99).exitCode()).isZero();
         assertThat(order).hasToString("UCU");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20/20 0/0, UCUCUC, 1", "20/20 12/12, UCUC, 0"})
+    void aControlThatTheHostMayHaveStalledMustBeConfirmed(String ofControls, String trials, int exitCode) {
+        nextUpgrades.add("12/12");
+        nextControls.addAll(List.of(ofControls.split(" ")));
+        waitedMillis = 12_000;
+        controlWaitedMillis = 15_000;
+
+        assertThat(run(99).exitCode()).isEqualTo(exitCode);
+        assertThat(order).hasToString(trials);
     }
 
     /** The promise is 30 s, so the margin is 3 s. */

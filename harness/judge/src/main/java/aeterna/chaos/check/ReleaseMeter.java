@@ -92,9 +92,7 @@ public final class ReleaseMeter {
                         .flatMap(requests -> requests.observed().stream().filter(requests::failed))
                         .filter(op -> step.contains(op.scheduled()))
                         .count(),
-                longest(
-                        clients,
-                        requests -> step.downtime(requests, ofHost)));
+                longest(clients, requests -> step.downtime(requests, ofHost)));
     }
 
     private record StepPeriod(long from, long until) {

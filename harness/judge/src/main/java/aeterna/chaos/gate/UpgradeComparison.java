@@ -115,7 +115,7 @@ public final class UpgradeComparison {
             return ComparisonState.FINE;
         }
         var pairs = hasControl() ? Math.min(upgrades.size(), controls.size()) : upgrades.size();
-        var clear = length == Length.DOWNTIME && certainDowntime() > 2 * (control(length) + margin(length));
+        var clear = length == Length.DOWNTIME && certainDowntime() > 2 * (worstControl(length) + margin(length));
         return pairs >= (clear ? 1 : MOST_PAIRS) ? ComparisonState.WORSE : ComparisonState.SUSPICIOUS;
     }
 
@@ -134,7 +134,21 @@ public final class UpgradeComparison {
         return upgrades.stream().mapToDouble(length::millis).min().orElseThrow();
     }
 
+    /** The host may have stalled a control. One that it can explain for the most part excuses a release only if another one agrees. */
     private double control(Length length) {
+        var undisturbed = controls.stream()
+                .filter(step -> step.certainDowntime().multipliedBy(2).compareTo(step.downtime()) >= 0);
+        var repeated = controls.stream()
+                .sorted(Comparator.<ReleaseEvent.StepDisruption>comparingLong(length::millis)
+                        .reversed())
+                .skip(1);
+        return Stream.concat(undisturbed, repeated)
+                .mapToDouble(length::millis)
+                .max()
+                .orElse(0);
+    }
+
+    private double worstControl(Length length) {
         return controls.stream().mapToDouble(length::millis).max().orElse(0);
     }
 

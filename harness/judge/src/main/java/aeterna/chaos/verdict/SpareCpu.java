@@ -127,13 +127,17 @@ public final class SpareCpu {
 
     /** The outage in which the host was saturated for longest; empty if it was in none. */
     public static Optional<RunEvent.OutageSaturated> duringOutage(History history, long now) {
-        if (history.first(Entry.Saturated.class).isEmpty() || history.injectedAt().isEmpty()) {
+        if (history.first(Entry.Saturated.class).isEmpty()
+                || history.injectedAt().isEmpty()) {
             return Optional.empty();
         }
         var saturated = SaturatedTime.of(history);
         return Outages.of(history).values().stream()
                 .flatMap(List::stream)
-                .map(outage -> new RunEvent.OutageSaturated(now, ObjectUtils.min(saturated.between(outage.from(), outage.to()), outage.measured()), outage.measured()))
+                .map(outage -> new RunEvent.OutageSaturated(
+                        now,
+                        ObjectUtils.min(saturated.between(outage.from(), outage.to()), outage.measured()),
+                        outage.measured()))
                 .max(Comparator.comparing(RunEvent.OutageSaturated::saturated))
                 .filter(worst -> worst.saturated().compareTo(SAMPLE) >= 0);
     }

@@ -107,7 +107,11 @@ class UpgradeStepsTest {
 
     @Test
     void downtimeOnASaturatedHostIsNotCertain() {
-        histories.ok(0, 150).fail(150, 300).add(new Entry.Saturated(14 * SECOND, 25 * SECOND)).end(30_000);
+        histories
+                .ok(0, 150)
+                .fail(150, 300)
+                .add(new Entry.Saturated(14 * SECOND, 25 * SECOND))
+                .end(30_000);
 
         assertThat(measured().upgrade().certainDowntime()).isBetween(Duration.ofSeconds(4), Duration.ofSeconds(6));
     }

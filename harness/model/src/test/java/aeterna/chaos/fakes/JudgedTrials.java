@@ -251,6 +251,11 @@ public final class JudgedTrials {
 
     /** A trial in which the clients were disrupted for that long, and were down for a part of it. */
     public JudgedTrials disrupted(long millis, long downMillis) {
+        return disrupted(millis, downMillis, 0);
+    }
+
+    /** The same on a host whose CPUs the stack waited for during a part of the downtime. */
+    public JudgedTrials disrupted(long millis, long downMillis, long waitedMillis) {
         var latency = new ServiceLevels.Latency(100, Duration.ofMillis(2), Duration.ofMillis(9));
         var levels = new ServiceLevels(
                 0,
@@ -267,7 +272,13 @@ public final class JudgedTrials {
         return recovered(millis)
                 .with(
                         new RunEvent.ServiceMeasured(9, levels),
-                        new ReleaseEvent.DisruptionMeasured(9, ReleaseEvent.StepDisruption.of(levels)));
+                        new ReleaseEvent.DisruptionMeasured(
+                                9,
+                                new ReleaseEvent.StepDisruption(
+                                        levels.recoveryTime(),
+                                        levels.totalDowntime(),
+                                        levels.failed(),
+                                        levels.totalDowntime().minusMillis(waitedMillis))));
     }
 
     /** The same as an upgrade that replaced the pods of a controller of that kind; of none if it is empty. */
@@ -275,21 +286,15 @@ public final class JudgedTrials {
         return upgraded(millis, downMillis, 0, kind);
     }
 
-    /** The same on a host whose CPUs the stack waited for during a part of the downtime. */
+    /** The same with such waiting. */
     public JudgedTrials upgraded(long millis, long downMillis, long waitedMillis, String kind) {
-        var levels = disrupted(millis, downMillis)
-                .histories
-                .get(histories.size() - 1)
-                .first(RunEvent.ServiceMeasured.class)
-                .orElseThrow()
-                .levels();
+        var history = disrupted(millis, downMillis, waitedMillis).histories.get(histories.size() - 1);
+        var levels = history.first(RunEvent.ServiceMeasured.class).orElseThrow().levels();
         return with(new ReleaseEvent.UpgradeMeasured(
                 9,
-                new ReleaseEvent.StepDisruption(
-                        levels.recoveryTime(),
-                        levels.totalDowntime(),
-                        levels.failed(),
-                        levels.totalDowntime().minusMillis(waitedMillis)),
+                history.first(ReleaseEvent.DisruptionMeasured.class)
+                        .orElseThrow()
+                        .disruption(),
                 Optional.empty(),
                 levels.after(),
                 kind.isEmpty() ? List.of() : List.of(new ReleaseEvent.ReplacedWorkload("shop", kind, "web"))));

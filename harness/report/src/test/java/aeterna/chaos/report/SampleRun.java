@@ -62,7 +62,8 @@ public final class SampleRun {
             }
         }
         for (var history : List.of(held(), broken())) {
-            var evidence = Files.createDirectories(folder.evidence(history.began().setting()).resolve("logs of pods"));
+            var evidence = Files.createDirectories(
+                    folder.evidence(history.began().setting()).resolve("logs of pods"));
             Files.writeString(evidence.resolve("aeterna-postgres-1.log"), "promoted\n");
             Files.writeString(evidence.resolveSibling("events.json"), "[]\n");
         }

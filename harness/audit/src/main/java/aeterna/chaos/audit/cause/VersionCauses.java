@@ -1,7 +1,7 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.yaml.Yaml;
@@ -80,7 +80,9 @@ record VersionCauses(Facts facts) {
             return Optional.of(new MigrationCauses(facts).withJobAtStart(found, failure, workload.before()));
         }
         // Errors that outlast the old pods are not those of the mixture.
-        return Optional.of(mixedVersions(workload)).filter(any -> !hostWasSaturated(failure) && facts.rollback > old.end() + 2 * Facts.BLUR
+        return Optional.of(mixedVersions(workload))
+                .filter(any -> !hostWasSaturated(failure)
+                        && facts.rollback > old.end() + 2 * Facts.BLUR
                         && failure.wasServedIn(Spans.of(old.end(), Math.min(facts.rollback, facts.end))));
     }
 
@@ -92,7 +94,7 @@ record VersionCauses(Facts facts) {
                 .filter(any -> failure.from() >= facts.rollback
                         && !failure.lastsToTheEnd(facts)
                         && failure.isMostlyIn(mixed)
- && !hostWasSaturated(failure)
+                        && !hostWasSaturated(failure)
                         && !versions.failing(versions.fresh(), failure.span()).isEmpty()
                         && !versions.failing(versions.restored(), failure.span())
                                 .isEmpty());
@@ -100,7 +102,8 @@ record VersionCauses(Facts facts) {
 
     /** Starting pods can saturate the host, and then both versions fail too, for just as long. */
     private boolean hostWasSaturated(Failure failure) {
-        return failure.isMostlyIn(Spans.of(facts.history.all(Entry.Saturated.class).map(one -> new Spans.Span(one.began(), one.at()))));
+        return failure.isMostlyIn(
+                Spans.of(facts.history.all(Entry.Saturated.class).map(one -> new Spans.Span(one.began(), one.at()))));
     }
 
     private static FoundCause mixedVersions(PodSet workload) {

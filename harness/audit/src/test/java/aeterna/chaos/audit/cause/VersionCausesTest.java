@@ -87,7 +87,8 @@ class VersionCausesTest {
         scene.pod("web-1").logs(2, 16, VersionRivals.ERROR);
         scene.add(new Entry.Saturated(Scene.at(1), Scene.at(17)));
 
-        assertThat(scene.rolledBack(27).failing(2, 16, "HTTP 500").outage().cause()).isEmpty();
+        assertThat(scene.rolledBack(27).failing(2, 16, "HTTP 500").outage().cause())
+                .isEmpty();
     }
 
     @Test
