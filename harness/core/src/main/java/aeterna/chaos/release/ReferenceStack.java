@@ -97,7 +97,11 @@ public record ReferenceStack(
             var inputs =
                     Stream.of(release, request).flatMap(ReferenceStack::inputs).toList();
             return new ReferenceStack(
-                    new RoundsFile.MeasuredReference(identity.name(), identity.id(), unpaired.ofRelease()),
+                    new RoundsFile.MeasuredReference(
+                            identity.name(),
+                            identity.id(),
+                            unpaired.ofRelease(),
+                            release.own().isPresent() && promises(release).equals(promises(request))),
                     request,
                     plan,
                     revision,
@@ -129,6 +133,10 @@ public record ReferenceStack(
                         () -> new Problem(
                                 "--against '" + source + "' is not a file, and git finds no repository at " + within,
                                 "Specify another stack file, or keep the stack in a git repository that `git status` can read."));
+    }
+
+    private static Map<String, List<String>> promises(StackRequest stack) {
+        return stack.own().orElseThrow().file().promiseTexts();
     }
 
     /** The files that describe a version, apart from manifests and charts. */

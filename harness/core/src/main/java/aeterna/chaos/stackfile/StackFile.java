@@ -29,6 +29,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The contents of a custom stack's {@code stack.yaml}.
@@ -200,6 +202,19 @@ public record StackFile(
     /** All promises of the file. They apply to every fault, unless an experiment has its own. */
     public List<Promise> allPromises() {
         return allPromises(promises, objectives);
+    }
+
+    /** The wording of the promises of each experiment and planned event. Those of every other fault have the empty name. */
+    public Map<String, List<String>> promiseTexts() {
+        var texts = new TreeMap<String, List<String>>();
+        BiConsumer<String, List<Promise>> add = (name, all) ->
+                texts.put(name, all.stream().map(Promise::toString).toList());
+        add.accept("", allPromises());
+        plannedEvents.stream()
+                .flatMap(planned -> planned.faults().stream())
+                .forEach(fault -> add.accept(fault.text(), promisesOfDefault(fault.text())));
+        experiments.forEach(experiment -> add.accept(experiment.name(), promisesOf(experiment)));
+        return texts;
     }
 
     private List<Promise> allPromises(PromisedTimes times, ServiceObjectives others) {

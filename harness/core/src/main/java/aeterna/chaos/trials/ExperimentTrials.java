@@ -24,6 +24,7 @@ final class ExperimentTrials {
     private boolean stuck;
     private List<String> doubts;
     private boolean failed;
+    private boolean sparesReference;
 
     ExperimentTrials(String name, Duration usually, RoundRules rules, TrialLog log) {
         this.log = log;
@@ -94,7 +95,7 @@ final class ExperimentTrials {
         if (round == 1 && broken()) {
             return true;
         }
-        if (gateFailed || cannotPass()) {
+        if (gateFailed || cannotPass() || (version == StackVersion.REFERENCE && sparesReference)) {
             return false;
         }
         // A pair is always completed, so that neither version's result decides whether the other one counts.
@@ -150,5 +151,6 @@ final class ExperimentTrials {
         var all = Series.of(ofRelease());
         doubts = all.stream().flatMap(series -> policy.doubts(series).stream()).toList();
         failed = all.stream().anyMatch(policy::fails);
+        sparesReference = !all.isEmpty() && all.stream().allMatch(policy::sparesReference);
     }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
-import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.gate.UpgradeComparison;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -126,8 +125,7 @@ public record RunGate(GatePolicy policy, Console console) {
 
     private static GatePolicy rules(GatePolicy policy, RoundsFile rounds, List<History> ofReference) {
         return rounds.reference()
-                .map(named -> policy.against(
-                        new ReferenceTrials(named.name(), ofReference, rounds.upgradeExperiment(), named.unpaired())))
+                .map(named -> policy.against(named.with(ofReference, rounds.upgradeExperiment())))
                 .orElse(policy);
     }
 

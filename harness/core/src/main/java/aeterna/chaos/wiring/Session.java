@@ -213,7 +213,7 @@ public final class Session {
         }
         return new UpgradeTrials(
                 name,
-                request.trials().roundRules(Set.of()),
+                request.trials().roundRules(reference.map(ReferenceStack::identity)),
                 steps::upgrade,
                 steps::control,
                 runProgress::endOfRoundTrial);
@@ -256,7 +256,7 @@ public final class Session {
         if (experiments.isEmpty() || !stoppedByUpgrade()) {
             var others = new LinkedHashMap<>(experiments);
             upgradeResult().map(Series::scenario).ifPresent(others::remove);
-            var unpaired = reference.map(source -> source.identity().unpaired()).orElse(Set.of());
+            var rules = request.trials().roundRules(reference.map(ReferenceStack::identity));
             var listener = new Rounds.RoundListener() {
                 @Override
                 public void inDoubt(String experiment, String doubt) {
@@ -273,8 +273,7 @@ public final class Session {
                             .write(folder());
                 }
             };
-            var rounds =
-                    new Rounds(request.trials().roundRules(unpaired), others, scenarios::get, listener, loop.log());
+            var rounds = new Rounds(rules, others, scenarios::get, listener, loop.log());
             // The rounds have listed their own missing trials.
             record.changeUpgrade(UpgradeState::withOthersKnown);
             outcomes.addAll(loop.run(rounds));

@@ -8,6 +8,7 @@ import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.release.ReferenceRequest;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.trials.RoundRules;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -153,12 +153,9 @@ public record TrialRequest(
         return gate.isPresent() && !dryRun;
     }
 
-    /** @param unpaired the experiments that run on the release alone */
-    RoundRules roundRules(Set<String> unpaired) {
+    RoundRules roundRules(Optional<RoundsFile.MeasuredReference> reference) {
         var policy = gate.orElseThrow();
-        var paired = policy.reference()
-                .map(trials -> policy.against(
-                        new ReferenceTrials(trials.name(), trials.histories(), trials.upgrade(), unpaired)));
+        var paired = reference.map(known -> policy.against(known.with(List.of(), Optional.empty())));
         return new RoundRules(paired.orElse(policy), number, budget, repeatVoid);
     }
 

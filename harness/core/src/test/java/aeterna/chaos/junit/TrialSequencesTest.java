@@ -78,6 +78,10 @@ class TrialSequencesTest {
 
     private void against() {
         option(RunOption.AGAINST, folder + "/reference.yaml");
+        // The margin is 3 s.
+        for (var attempts : List.of("release a", "release b", "reference a", "reference b")) {
+            outages(attempts, 5);
+        }
     }
 
     private void outages(String attempts, Integer... seconds) {
@@ -239,6 +243,30 @@ class TrialSequencesTest {
     }
 
     @Test
+    void aTimeWithinTheMarginNeedsNoReference() {
+        against();
+        outages("release a", 1);
+        assertThat(run()).isEqualTo("""
+            install reference, release upgrade 1.1 HELD
+            install release, release a 1.1 HELD, +release b 1.1 HELD
+            install reference, reference b 1.1 HELD, +reference b 2.1 HELD
+            install release, release b 2.1 HELD
+            """);
+        assertThat(exitCode).isZero();
+    }
+
+    @Test
+    void aRaisedLimitDoesNotWidenThatMargin() throws IOException {
+        against();
+        options.put("chaos.faults", "a");
+        var release = folder.resolve("release.yaml");
+        Files.writeString(release, Files.readString(release).replace("recoveryTime: 30s", "recoveryTime: 200s"));
+        outages("release a", 15);
+        assertThat(run()).contains("reference a 4.1 HELD");
+        assertThat(exitCode).isEqualTo(1);
+    }
+
+    @Test
     void theUpgradeAloneNeedsOneInstallation() {
         against();
         options.put("chaos.faults", "upgrade-from-reference");
@@ -309,8 +337,7 @@ class TrialSequencesTest {
     @Test
     void aJavaScenarioAgainstAReference() {
         against();
-        outages("release a", ScriptedHarness.UNSTEADY, 3);
-        outages("reference a", 3);
+        outages("release a", ScriptedHarness.UNSTEADY, 5);
 
         assertThat(run(Scripted.class)).isEqualTo("""
             install reference, release upgrade 1.1 HELD

@@ -92,7 +92,8 @@ class UpgradeTrialsTest implements TrialStage {
                 Optional.of(Duration.ofMinutes(minutes)),
                 version -> (version == StackVersion.RELEASE ? upgrades : controls).histories());
         new TrialLoop(this, log).run(trials);
-        var result = policy.against(new ReferenceTrials("main", controls.histories(), Optional.of(NAME), Set.of()))
+        var result = policy.against(
+                        new ReferenceTrials("main", controls.histories(), Optional.of(NAME), Set.of(), false))
                 .compare(upgrades.histories(), GateScope.ALL);
         assertThat(trials.failed(log)).isEqualTo(result.exitCode() == 1);
         return result;
@@ -181,7 +182,7 @@ class UpgradeTrialsTest implements TrialStage {
                 new JudgedTrials("run", "shop.crash").recovered(1_000, 1_000).histories();
 
         assertThat(new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT)
-                        .against(new ReferenceTrials("main", other, Optional.of(NAME), Set.of()))
+                        .against(new ReferenceTrials("main", other, Optional.of(NAME), Set.of(), false))
                         .compare(other, GateScope.only(List.of("shop.crash")))
                         .unproven())
                 .containsExactly("1 of 2 required experiments were not run: " + NAME);

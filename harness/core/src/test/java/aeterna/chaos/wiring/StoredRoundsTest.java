@@ -108,7 +108,9 @@ class StoredRoundsTest {
 
     @Test
     void anExperimentThatTheReferenceLacksNeedsOnlyItsPromises() {
-        new RoundsFile(Optional.of(new RoundsFile.MeasuredReference("main", "c0ffee", Set.of("A.a", "B.b"))), Map.of())
+        new RoundsFile(
+                        Optional.of(new RoundsFile.MeasuredReference("main", "c0ffee", Set.of("A.a", "B.b"), false)),
+                        Map.of())
                 .write(run);
         assertThat(gate("", GateScope.ALL)).isZero();
 

@@ -126,7 +126,7 @@ final class ExperimentComparison {
                 .count();
     }
 
-    private static boolean shortOfCpu(History history) {
+    static boolean shortOfCpu(History history) {
         return starved(history) || shortBeforeFault(history);
     }
 

@@ -233,6 +233,15 @@ public record GatePolicy(
                 .findFirst();
     }
 
+    /** Whether the reference has no trial of an experiment, and none could change its result. */
+    public boolean sparesReference(Series series) {
+        return reference
+                        .filter(trials ->
+                                trials.samePromises() && trials.of(series).isEmpty())
+                        .isPresent()
+                && new WithinMargin(tolerance).test(series);
+    }
+
     private ExperimentComparison comparison(Series series) {
         if (reference.filter(trials -> trials.isUpgrade(series.scenario())).isPresent()) {
             return new UpgradeComparison(series, reference.get().of(series), tolerance).comparison();
@@ -240,6 +249,12 @@ public record GatePolicy(
         if (reference.filter(trials -> !trials.runs(series.scenario())).isPresent()) {
             var alone = ExperimentComparison.withBaseline(series, Optional.empty(), tolerance);
             alone.notCompared.add(series.scenario() + ": the reference does not have this experiment");
+            return alone;
+        }
+        if (sparesReference(series)) {
+            var alone = ExperimentComparison.withBaseline(series, Optional.empty(), tolerance);
+            alone.notCompared.add(
+                    series.scenario() + ": the reference was not measured, because every figure is within its margin");
             return alone;
         }
         return reference.isPresent()

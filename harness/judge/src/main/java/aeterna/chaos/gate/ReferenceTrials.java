@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
  *
  * @param upgrade the experiment that deploys the release over it. Its trials here are those of the control
  * @param unpaired the experiments that it lacks, or has in another form. Only their promises are checked
+ * @param samePromises whether both versions promise the same. Otherwise only its trials show a raised limit or a dropped promise
  */
-public record ReferenceTrials(String name, List<History> histories, Optional<String> upgrade, Set<String> unpaired) {
+public record ReferenceTrials(
+        String name, List<History> histories, Optional<String> upgrade, Set<String> unpaired, boolean samePromises) {
     /** One pair in each order. A single pair shows neither noise nor drift. */
     public static final int LEAST_PAIRS = 2;
 
@@ -25,12 +27,12 @@ public record ReferenceTrials(String name, List<History> histories, Optional<Str
 
     /** Without an upgrade. */
     public ReferenceTrials(String name, List<History> histories) {
-        this(name, histories, Optional.empty(), Set.of());
+        this(name, histories, Optional.empty(), Set.of(), false);
     }
 
     /** The same reference with other trials, and without its upgrade. */
     public ReferenceTrials with(List<History> trials) {
-        return new ReferenceTrials(name, trials, Optional.empty(), unpaired);
+        return new ReferenceTrials(name, trials, Optional.empty(), unpaired, samePromises);
     }
 
     /** Whether it runs that experiment too. One that takes turns has a number in its name. */

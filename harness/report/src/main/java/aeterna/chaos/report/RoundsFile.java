@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.History;
 import java.nio.file.Files;
@@ -80,14 +81,20 @@ public record RoundsFile(
      *
      * @param id the commit, or the path of the stack file
      * @param unpaired the release's experiments that it lacks, or has in another form
+     * @param samePromises whether both versions have a stack file, and promise the same in it
      */
-    public record MeasuredReference(String name, String id, Set<String> unpaired) {
+    public record MeasuredReference(String name, String id, Set<String> unpaired, boolean samePromises) {
         public MeasuredReference {
             unpaired = Collections.unmodifiableSet(new TreeSet<>(unpaired));
         }
 
         public MeasuredReference(String name, String id) {
-            this(name, id, Set.of());
+            this(name, id, Set.of(), false);
+        }
+
+        /** @param upgrade the experiment that deploys the release over it */
+        public ReferenceTrials with(List<History> trials, Optional<String> upgrade) {
+            return new ReferenceTrials(name, trials, upgrade, unpaired, samePromises);
         }
     }
 

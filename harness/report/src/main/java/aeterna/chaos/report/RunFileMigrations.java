@@ -8,7 +8,8 @@ import tools.jackson.databind.JsonNode;
 /** The keys that earlier versions did not write to the small files of a run, with their values. */
 final class RunFileMigrations {
     private static final Migration ROUNDS = Migration.none().withDefault(1, "format");
-    private static final Migration REFERENCE = Migration.none().withDefault(List.of(), "unpaired");
+    private static final Migration REFERENCE =
+            Migration.none().withDefault(List.of(), "unpaired").withDefault(false, "samePromises");
     private static final Migration UPGRADE =
             Migration.none().withDefault(List.of(), "unproven").withDefault(false, "withoutTestbed");
     private static final Migration FIX = Migration.none().withDefault(List.of(), "further", "refusals");
