@@ -190,8 +190,9 @@ final class K3sNodes {
             volumeStatsAggPeriod: 15s
             # All nodes share the machine's disk, and none may react to how full it is.
             imageGCHighThresholdPercent: 100
+            # The API serves only a container's current log file. A stack trace for each failed request fills 5 MiB in a minute.
             containerLogMaxFiles: 2
-            containerLogMaxSize: 5Mi
+            containerLogMaxSize: 100Mi
             # A node loads all images of a stack at once.
             registryPullQPS: 0
             # The operator of PostgreSQL asks for it (stack/flavours/operators/postgres.yaml).

@@ -127,6 +127,9 @@ record KindSettings(TestbedRequest request, Blueprint.Materials materials, Addre
                 .forEach((field, value) -> settings.put(field, value.matches("\\d+") ? Long.valueOf(value) : value));
         // Monitoring must see a full volume while the fault lasts.
         settings.put("volumeStatsAggPeriod", "15s");
+        // The API serves only the current log file, which a failing pod's stack traces would soon replace.
+        settings.put("containerLogMaxFiles", 2);
+        settings.put("containerLogMaxSize", "100Mi");
         // Required by the PostgreSQL operator (stack/flavours/operators/postgres.yaml).
         settings.put("allowedUnsafeSysctls", List.of("net.ipv4.tcp_retries2"));
         return settings;
