@@ -75,7 +75,9 @@ public final class ReleaseMeter {
         var saturated = SaturatedTime.of(history);
         // The measured waits are a lower bound. A host without an idle CPU can stall a store for longer.
         Function<Outage, Duration> ofHost = outage -> {
-            var began = Math.max(outage.from(), step.from());
+            // Among slow answers, the last one before an outage arrives when most of it is over.
+            var began = Math.max(
+                    Math.min(outage.from(), outage.to() - outage.measured().toNanos()), step.from());
             var ended = Math.min(outage.to(), until);
             return ObjectUtils.max(starved.inGap(began, ended), saturated.between(began, ended));
         };

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
@@ -114,6 +115,19 @@ class UpgradeStepsTest {
                 .end(30_000);
 
         assertThat(measured().upgrade().certainDowntime()).isBetween(Duration.ofSeconds(4), Duration.ofSeconds(6));
+    }
+
+    @Test
+    void norIsATimeoutAmongItsSlowAnswers() {
+        histories
+                .ops(0, 170, Outcome.OK, Duration.ofMillis(800))
+                .ops(170, 171, Outcome.UNKNOWN, Duration.ofSeconds(1))
+                .ops(171, 300, Outcome.OK, Duration.ofMillis(800))
+                .add(new Entry.Saturated(10 * SECOND, 30 * SECOND))
+                .end(30_000);
+
+        assertThat(measured().upgrade().downtime()).isGreaterThan(Duration.ofMillis(300));
+        assertThat(measured().upgrade().certainDowntime()).isZero();
     }
 
     @Test
