@@ -21,6 +21,7 @@ public final class BenchCommands implements CommandProvider {
                         .addSubcommand(new BenchGateCommand())
                         .addSubcommand(new BenchContentionCommand())
                         .addSubcommand(new BenchCpuCommand())
+                        .addSubcommand(new BenchPullRequestCommand())
                         .addSubcommand(new BenchConsistencyCommand())
                         .addSubcommand(new BenchContainerClientCommand())
                         .addSubcommand(new BenchClientsCommand())

@@ -1,0 +1,37 @@
+package aeterna.chaos.bench;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.Activity;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.ReleaseEvent;
+import aeterna.chaos.model.RunEvent;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class UpgradeFloorTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final History withoutFault =
+            new History(List.of(Histories.began(), new RunEvent.Prepared(0, Activity.DEPLOY, ofSeconds(15))));
+
+    @Test
+    void waitsBeyondTheBaselineAndTheQuietTimeDoNotCount() {
+        var upgrade = new History(List.of(
+                Histories.began(),
+                Histories.injecting(50 * SECOND),
+                new Entry.InjectionDone(62 * SECOND),
+                new ReleaseEvent.RollbackBegan(100 * SECOND),
+                new Entry.Healed(111 * SECOND)));
+
+        assertThat(UpgradeFloor.of(List.of(withoutFault, upgrade))).contains(ofSeconds(15 + 10 + 12 + 15 + 11 + 15));
+    }
+
+    @Test
+    void anUpgradeWithoutARollbackHasNone() {
+        assertThat(UpgradeFloor.of(List.of(withoutFault))).isEmpty();
+    }
+}
