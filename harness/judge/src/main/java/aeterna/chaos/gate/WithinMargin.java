@@ -29,7 +29,7 @@ record WithinMargin(SlowdownTolerance tolerance) {
                 && finding.limit().stream()
                         .allMatch(limit ->
                                 finding.measured().orElse(Duration.ZERO).toMillis()
-                                        <= tolerance.millis(limit.toMillis(), 0));
+                                        <= tolerance.millis((double) limit.toMillis(), 0));
     }
 
     private boolean wereServed(ReleaseEvent.ClientsMeasured clients, History attempt) {
