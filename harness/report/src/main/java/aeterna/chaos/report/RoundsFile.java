@@ -92,7 +92,7 @@ public record RoundsFile(
             this(name, id, Set.of(), false);
         }
 
-        /** @param upgrade the experiment that deploys the release over it */
+        /** Its trials, with the name of the experiment that deploys the release over it. */
         public ReferenceTrials with(List<History> trials, Optional<String> upgrade) {
             return new ReferenceTrials(name, trials, upgrade, unpaired, samePromises);
         }
