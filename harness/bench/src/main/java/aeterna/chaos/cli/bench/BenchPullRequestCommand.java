@@ -26,9 +26,7 @@ import picocli.CommandLine.Parameters;
                     + " Run the gate once before, and stop other programs. The runs go to reports/bench/.",
             "Exit code: 0 all runs had the same result, 1 they did not, 2 usage or environment error."
         })
-@Example(
-        does = "Compare with another checkout",
-        with = "../previous/chaos -- --stack stack.yaml --against main upgrade-from-reference")
+@Example(does = "Compare with another checkout", with = "../old/chaos -- --stack stack.yaml --against main")
 final class BenchPullRequestCommand extends Comparison<BenchPullRequestCommand.TimedGate> {
     @Parameters(
             index = "1..*",
