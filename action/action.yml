@@ -132,6 +132,17 @@ runs:
         java-version: ${{ inputs.java-version }}
         overwrite-settings: false # Keeps the runner's Maven mirror.
 
+    # A lost cache costs only time.
+    - name: Restore the trials of the reference
+      id: references
+      if: steps.restore.outputs.final != 'true' && inputs.against != '' && inputs.merge != 'true'
+      continue-on-error: true
+      uses: actions/cache/restore@v5
+      with:
+        path: ${{ steps.plan.outputs.references }}
+        key: ${{ steps.plan.outputs.cache-prefix }}${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: ${{ steps.plan.outputs.cache-prefix }}
+
     - name: Run the harness
       id: run
       if: steps.restore.outputs.final != 'true'
@@ -160,6 +171,14 @@ runs:
         path: ${{ steps.plan.outputs.state }}/result
         if-no-files-found: error
         retention-days: ${{ inputs.retention-days }}
+
+    - name: Save the trials of the reference
+      if: always() && steps.references.outcome == 'success'
+      continue-on-error: true
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ steps.plan.outputs.references }}
+        key: ${{ steps.plan.outputs.cache-prefix }}${{ github.run_id }}-${{ github.run_attempt }}
 
     - name: Remove the testbed
       if: always() && steps.run.outcome != 'skipped' && inputs.merge != 'true' && inputs.keep-testbed != 'true'

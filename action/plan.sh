@@ -89,8 +89,14 @@ touch "$state/notes"
 printf '%s\0' "${arguments[@]}" >"$state/arguments"
 printf '%s\0' "$GITHUB_JOB" "$JOB_INDEX" "${arguments[@]}" | cksum >"$state/result/job"
 
+references=${XDG_CACHE_HOME:-$HOME/.cache}/aeterna-chaos/references
+# Saving a directory that does not exist would give a warning.
+[ -z "$INPUT_AGAINST" ] || mkdir -p "$references" || true
+
 {
   echo "state=$state"
+  echo "references=$references"
+  echo "cache-prefix=aeterna-chaos/$name/"
   echo "artifact=$name.attempt-$GITHUB_RUN_ATTEMPT"
   if [ "$INPUT_MERGE" = true ]; then
     echo "download=$INPUT_NAME.shard-*"

@@ -1,10 +1,12 @@
 """The GitHub Action and its example workflows, with a mock launcher. ResumedRunTest and ShardMergeTest cover the harness's part."""
 
+import os
 import shutil
 import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 from workflow_runner import HOME, WORKFLOW, Job, WorkflowRun, write_script
 
@@ -19,6 +21,8 @@ printf '%s\\n' "$@" >"$RUNNER_TEMP/$1.arguments"
 last=${!#}
 run=${last#--reports=}/run
 mkdir -p "$run"
+references=$XDG_CACHE_HOME/aeterna-chaos/references
+[ ! -d "$references" ] || echo "$GITHUB_SHA" >>"$references/trials"
 ln -sfn run "$run/../latest"
 if [ "$1" = report ]; then cat "$run"/../../downloads/*/*/history.jsonl; else echo "$RESULT"; fi >>"$run/history.jsonl"
 if [ "$RESULT" = cancelled ]; then
@@ -45,6 +49,8 @@ class ActionTest(unittest.TestCase):
     def setUp(self) -> None:
         directory = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="action test ")))
         self.workflow = WorkflowRun(directory, directory / "checkout")
+        self.cache = directory / "cache"
+        self.enterContext(mock.patch.dict(os.environ, XDG_CACHE_HOME=str(self.cache)))
         shutil.copytree(HOME / "action", directory / "checkout/action")
         write_script(directory / "checkout/chaos", LAUNCHER)
         # Records its arguments and runs nothing.
@@ -79,6 +85,15 @@ class ActionTest(unittest.TestCase):
     def test_a_pull_request_gets_the_upgrade(self) -> None:
         job = Job(self.workflow, {}, {"github.event.pull_request.base.sha": "ba5e"}, {"RESULT": "0"}).execute(WORKFLOW)
         self.assertEqual(arguments(job)[:-1], ["run", "upgrade-from-reference", "--stack=stack.yaml", "--gate", "--against=ba5e"])
+
+    def test_the_next_run_gets_the_trials_of_the_reference(self) -> None:
+        for commit, result, failing, expected in (("1", 1, "", "1"), ("2", 0, "", "1 2"), ("3", 0, "cache/restore", "3")):
+            self.workflow.commit = commit
+            job = self.job(result, {"gate": "true", "against": "main"}, failing)
+            self.assertEqual(job.code, result, job.log)
+            self.assertEqual((self.cache / "aeterna-chaos/references/trials").read_text().split(), expected.split())
+            shutil.rmtree(self.cache)
+            shutil.rmtree(self.workflow.artifacts)
 
     def test_a_night_gets_the_faults(self) -> None:
         job = Job(self.workflow, environment={"RESULT": "0"}).execute(WORKFLOW.with_name("faults.yaml"))

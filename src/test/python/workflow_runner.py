@@ -43,6 +43,7 @@ class WorkflowRun:
     commit: str = "c0ffee"
     attempt: int = 1
     quiet: bool = True
+    caches: dict[str, Path] = field(default_factory=dict)
 
     @property
     def artifacts(self) -> Path:
@@ -81,6 +82,8 @@ class Job:
         write_script(tools / "gh", '[ "$1 $2 $3 $4" = "pr comment 7 --body-file" ]\ncp "$5" "$RUNNER_TEMP/comment.md"\n')
         self.context |= {
             "github.repository": "example/hello",
+            "github.run_id": self.run.commit,
+            "github.run_attempt": str(self.run.attempt),
             "github.event.pull_request.head.repo.full_name": "example/hello",
             "github.event.pull_request.number": "7",
         }
@@ -180,6 +183,14 @@ class Job:
             fails |= artifact.exists()
             if not fails:
                 shutil.copytree(given["path"], artifact, ignore=shutil.ignore_patterns(".*"))
+        elif uses == "actions/cache/restore@v5":
+            # The newest entry with the prefix is restored.
+            for key in [key for key in self.run.caches if key.startswith(given["restore-keys"]) and not fails][-1:]:
+                shutil.copytree(self.run.caches[key], given["path"], dirs_exist_ok=True)
+        elif uses == "actions/cache/save@v5":
+            # An entry cannot be replaced.
+            if not fails:
+                self.run.caches.setdefault(given["key"], shutil.copytree(given["path"], self.directory / "saved cache"))
         else:
             assert uses == "actions/setup-java@v5", f"{uses} has no stand-in"
         return int(fails)

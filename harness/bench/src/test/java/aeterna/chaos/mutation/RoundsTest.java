@@ -171,13 +171,10 @@ class RoundsTest {
     }
 
     @Test
-    void oneTrialOfTheReferenceShowsWhetherADefectIsNew() {
+    void aBrokenTrialEndsAGateWithAReference() {
         seconds.put("short", 40L);
-        assertThat(run(paired, BOTH, 99).worse())
-                .singleElement()
-                .asString()
-                .endsWith("The defect is new: the reference does not break recoveryTime");
-        assertThat(order()).isEqualTo("short long SHORT");
+        assertThat(run(paired, BOTH, 99).worse()).singleElement().asString().startsWith("short: ");
+        assertThat(order()).isEqualTo("short");
     }
 
     @Test

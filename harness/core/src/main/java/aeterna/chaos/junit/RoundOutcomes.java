@@ -1,6 +1,7 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.console.Console;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.trials.StackVersion;
 import aeterna.chaos.trials.TrialOutcome;
@@ -41,7 +42,9 @@ record RoundOutcomes(Session session, List<TrialOutcome> outcomes) {
         if (own.isPresent()) {
             own.get().rethrow();
         } else if (stored.isEmpty()) {
-            var why = session.stoppedByUpgrade() ? "the upgrade failed the gate" : "the budget left no time for it";
+            var why = session.stoppedByUpgrade()
+                    ? "the upgrade failed the gate"
+                    : RoundsFile.read(session.folder()).pending().get(name).why();
             throw new Verdicts.NothingProven("not run: " + why, null);
         } else {
             stored.forEach(series -> Verdicts.assertHeld(Runner.resultOf(series.decisive())));

@@ -3,7 +3,6 @@ package aeterna.chaos.trials;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Trial;
-import aeterna.chaos.model.Verdict;
 import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.verdict.trial.Series;
 import java.time.Duration;
@@ -89,11 +88,8 @@ final class ExperimentTrials {
             return round <= rules.fixed();
         }
         if (round == 1 && version == StackVersion.RELEASE) {
-            return true;
-        }
-        // One trial of the reference shows whether a defect of the release is new.
-        if (round == 1 && broken()) {
-            return true;
+            // A gate with a reference blocks a change, so its first failure ends it.
+            return !gateFailed || rules.policy().reference().isEmpty();
         }
         if (gateFailed || cannotPass() || (version == StackVersion.REFERENCE && sparesReference)) {
             return false;
@@ -103,11 +99,6 @@ final class ExperimentTrials {
                 || (!doubts.isEmpty()
                         && round <= Trial.MOST
                         && spent.compareTo(rules.trialBudget().orElseThrow()) < 0);
-    }
-
-    private boolean broken() {
-        return Series.of(ofRelease()).stream()
-                .anyMatch(series -> series.verdict() == Verdict.BROKEN && !series.asExpected());
     }
 
     /** No trial replaces an unexpected result that depends on the outcome, such as an excused miss whose attempts are used up. */

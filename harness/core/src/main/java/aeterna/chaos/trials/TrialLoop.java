@@ -2,6 +2,7 @@ package aeterna.chaos.trials;
 
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,9 @@ public record TrialLoop(TrialStage stage, TrialLog log) {
     public List<TrialOutcome> run(TrialSource source) {
         var outcomes = new ArrayList<TrialOutcome>();
         for (var next = source.next(log); next.isPresent(); next = source.next(log)) {
-            if (log.isInstalled(next.get().stack())) {
-                var outcome = attempts(next.get());
+            var recalled = recall(next.get());
+            if (recalled.isPresent() || log.isInstalled(next.get().stack())) {
+                var outcome = recalled.isPresent() ? recalled.get() : attempts(next.get());
                 outcomes.add(outcome);
                 source.ended(outcome, log);
             } else {
@@ -32,6 +34,16 @@ public record TrialLoop(TrialStage stage, TrialLog log) {
         if (!log.isInstalled(stack)) {
             log.install(stack, () -> stage.install(stack, log));
         }
+    }
+
+    /** It counts with the time that it once took, so that the cache does not change how many trials a budget allows. */
+    private Optional<TrialOutcome> recall(PlannedTrial trial) {
+        return stage.recall(trial, log).map(attempt -> {
+            log.add(trial.measured(), attempt);
+            var took =
+                    Duration.ofNanos(attempt.lastTimestamp() - attempt.began().at());
+            return new TrialOutcome(trial, List.of(attempt), took, Optional.empty());
+        });
     }
 
     private TrialOutcome attempts(PlannedTrial first) {

@@ -3,6 +3,7 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
+import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.gate.UpgradeComparison;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -71,11 +72,10 @@ public record RunGate(GatePolicy policy, Console console) {
 
         GateFile.write(gated, result);
         ReportFiles.write(gated);
-        RunReporter.printSummary(
-                gated,
-                TimeSpent.of(RoundsFile.referenceTrials(run.folder()).histories())
-                        .total(),
-                console);
+        var measured = RoundsFile.referenceTrials(run.folder()).histories().stream()
+                .filter(trial -> !ReferenceTrials.isCached(trial))
+                .toList();
+        RunReporter.printSummary(gated, TimeSpent.of(measured).total(), console);
         VerdictConditions.release(run.histories()).ifPresent(console.out()::println);
         return result;
     }
@@ -88,11 +88,10 @@ public record RunGate(GatePolicy policy, Console console) {
         var lacking = new ArrayList<>(run.incomplete());
         Stream.concat(run.damage().stream(), reference.damage().stream())
                 .forEach(damage -> lacking.add(damage.getMessage()));
-        unfinished.forEach((name, why) -> {
-            if (!scope.narrowed() || scope.selected().contains(name)) {
-                lacking.add(name + ": " + why);
-            }
-        });
+        var missing = unfinished.entrySet().stream()
+                .filter(pending -> !scope.narrowed() || scope.selected().contains(pending.getKey()))
+                .map(pending -> pending.getKey() + ": " + pending.getValue())
+                .toList();
         var untested = rounds.upgrade().map(RoundsFile.UpgradeState::unproven).orElse(List.of());
         untested.forEach(line -> lacking.add("not tested: " + line));
         var measured =
@@ -100,10 +99,16 @@ public record RunGate(GatePolicy policy, Console console) {
                         ? GateResult.unmeasured(rounds.reference().orElseThrow().name())
                         : rules.compare(run.histories(), scope);
         var result = measured.and(List.of(), lacking).without(notTested(rounds, scope));
-        if (rounds.upgrade().filter(RoundsFile.UpgradeState::othersPending).isPresent()) {
-            var others = List.of("the other experiments, because the run ended with the upgrade");
-            result = result.worse().isEmpty() ? result.and(List.of(), others) : result.without(others);
-        }
+        var left = Stream.concat(
+                        missing.stream(),
+                        rounds
+                                .upgrade()
+                                .filter(RoundsFile.UpgradeState::othersPending)
+                                .map(any -> "the other experiments, because the run ended with the upgrade")
+                                .stream())
+                .toList();
+        // A failed gate needs no further evidence.
+        result = result.worse().isEmpty() ? result.and(List.of(), left) : result.without(left);
         for (var shard : shards) {
             result = result.and(shard.worse(), shard.unproven());
         }

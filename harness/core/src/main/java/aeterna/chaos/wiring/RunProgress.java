@@ -160,6 +160,11 @@ public final class RunProgress implements Progress {
         return round.isEmpty() ? trial.toString() : round;
     }
 
+    /** An earlier run's attempt takes the place of that trial. */
+    void recalled(PlannedTrial trial, History attempt) {
+        results.trial(attempt, trial.label() + ", cached");
+    }
+
     /** An attempt at that trial has its verdict. */
     public void attempted(PlannedTrial planned, History attempt) {
         var trial = attempt.began().setting().trial();

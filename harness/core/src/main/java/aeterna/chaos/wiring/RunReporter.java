@@ -139,12 +139,12 @@ public final class RunReporter {
         try {
             var reference = RoundsFile.read(report.folder()).reference();
             if (reference.isPresent()) {
-                var trials = RoundsFile.referenceTrials(report.folder()).histories();
-                return trials.isEmpty()
+                var trials = new ReferenceTrials(
+                        reference.get().name(),
+                        RoundsFile.referenceTrials(report.folder()).histories());
+                return trials.histories().isEmpty()
                         ? BaselineTimes.none("the reference was not measured")
-                        : times(
-                                new ReferenceTrials(reference.get().name(), trials).scenarios(),
-                                reference.get().name() + ", measured in this run");
+                        : times(trials.scenarios(), trials.label());
             }
             var baseline = policy.isPresent()
                     ? policy.flatMap(GatePolicy::baseline)

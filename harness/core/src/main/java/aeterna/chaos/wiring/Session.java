@@ -190,6 +190,17 @@ public final class Session {
                     .flatMap(source -> source.next(loop.log()));
             loop.install(first.map(PlannedTrial::stack).orElse(WantedStack.RELEASE));
             trials.gate().ifPresent(gate -> new RunGate(gate, console).announce(record.setting("", Trial.ONLY)));
+            difference
+                    .filter(both -> request.stack().own().isPresent() && trials.usesCache())
+                    .map(both -> ReferenceCache.of(
+                            harness.cache(),
+                            reference.orElseThrow().identity().id(),
+                            both,
+                            setup,
+                            trials,
+                            time,
+                            console::warn))
+                    .ifPresent(stage::use);
         }
         shard.begin();
         record.begin(reference.map(ReferenceStack::identity), state);

@@ -34,6 +34,8 @@ import aeterna.chaos.trials.WantedStack;
 import aeterna.chaos.verdict.LoadLevel;
 import aeterna.chaos.verdict.trial.Series;
 import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,7 @@ final class TestbedStage implements TrialStage {
     private final Console console;
     private final Timekeeper time;
     private final PreviousExperiment previous = new PreviousExperiment();
+    private Optional<ReferenceCache> cache = Optional.empty();
     private boolean justInstalled;
 
     TestbedStage(
@@ -68,6 +71,7 @@ final class TestbedStage implements TrialStage {
         this.tested = tested;
         this.versions = versions;
         this.record = record;
+
         this.progress = progress;
         this.end = end;
         this.console = console;
@@ -97,6 +101,24 @@ final class TestbedStage implements TrialStage {
         }
         previous.forgetClients();
         justInstalled = true;
+    }
+
+    void use(ReferenceCache references) {
+        cache = Optional.of(references);
+    }
+
+    @Override
+    public Optional<History> recall(PlannedTrial trial, TrialLog soFar) {
+        var found = cache.flatMap(trials -> trials.find(trial, soFar));
+        if (found.isPresent()) {
+            try {
+                record.histories(trial.measured()).append(found.get());
+            } catch (IOException unwritable) {
+                throw new UncheckedIOException(unwritable);
+            }
+            progress.recalled(trial, found.get());
+        }
+        return found;
     }
 
     @Override
@@ -170,6 +192,7 @@ final class TestbedStage implements TrialStage {
         var result = execute(experiment, context, record.histories(trial.measured()), dry);
         if (!dry) {
             progress.attempted(trial, result.history());
+            cache.ifPresent(trials -> trials.keep(trial, soFar, result.history()));
         }
         return result;
     }

@@ -153,6 +153,13 @@ public record TrialRequest(
         return gate.isPresent() && !dryRun;
     }
 
+    /** Whether trials of the reference may come from earlier runs. A fixed number of trials, or a proof, asks for turns in this run. */
+    boolean usesCache() {
+        return budget.isPresent()
+                && gate.filter(policy -> !policy.tolerance().needsProof()).isPresent()
+                && usesRounds();
+    }
+
     RoundRules roundRules(Optional<RoundsFile.MeasuredReference> reference) {
         var policy = gate.orElseThrow();
         var paired = reference.map(known -> policy.against(known.with(List.of(), Optional.empty())));

@@ -70,6 +70,8 @@ public final class ScriptedHarness extends Harness {
 
     public final FakeTime time = new FakeTime();
 
+    public long benchmarkMs = 50;
+
     /** The seconds of outage of each attempt, by version and experiment, such as {@code release crash}. The last one repeats. */
     public final Map<String, List<Integer>> outages = new HashMap<>();
 
@@ -136,7 +138,7 @@ public final class ScriptedHarness extends Harness {
 
     @Override
     public SpeedReport measureHost(Timekeeper clock) {
-        return new SpeedReport(new HostSpeed(2, Optional.empty(), 50), Optional.empty());
+        return new SpeedReport(new HostSpeed(2, Optional.empty(), benchmarkMs), Optional.empty());
     }
 
     @Override

@@ -32,6 +32,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.store.Namespace;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -253,6 +255,106 @@ class TrialSequencesTest {
             install release, release b 2.1 HELD
             """);
         assertThat(exitCode).isZero();
+    }
+
+    private static final String MEASURED = """
+        install reference, release upgrade 1.1 HELD
+        install reference, reference upgrade 1.1 HELD
+        install release, release a 1.1 HELD
+        install reference, reference a 1.1 HELD, +reference a 2.1 HELD
+        install release, release a 2.1 HELD
+        """;
+
+    /** Runs a gate whose upgrade needs a control, and whose fault needs the reference. */
+    private void fillCache() {
+        against();
+        options.put("chaos.faults", "a");
+        outages("release upgrade", 8);
+        outages("reference upgrade", 8);
+        assertThat(run()).isEqualTo(MEASURED);
+    }
+
+    private void replace(String file, String old, String text) throws IOException {
+        var before = Files.readString(folder.resolve(file));
+        assertThat(before).contains(old);
+        Files.writeString(folder.resolve(file), before.replace(old, text));
+    }
+
+    @Test
+    void aSecondGateTakesTheReferenceFromTheCache() {
+        fillCache();
+        assertThat(run()).isEqualTo("""
+            install reference, release upgrade 1.1 HELD
+            install release, release a 1.1 HELD, +release a 2.1 HELD
+            """);
+        assertThat(exitCode).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).containsIgnoringWhitespaces("with 3 cached trials");
+    }
+
+    @Test
+    void aSlowerReleaseFailsOnlyAfterTrialsOfItsOwnRun() {
+        fillCache();
+        outages("release a", 18);
+        assertThat(run())
+                .contains("reference a 3.1 HELD, +reference a 4.1 HELD")
+                .doesNotContain("reference a 1.1");
+        assertThat(exitCode).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"week", "host", "seed", "clients", "promises", "namedFile", "damage", "trials"})
+    void theCacheIsNotUsedAfterAChange(String change) throws IOException {
+        for (var file : List.of("release.yaml", "reference.yaml")) {
+            replace(file, "promises:", "smallTables: [rows]\npromises:");
+        }
+        Files.writeString(folder.resolve("rows"), "1");
+        fillCache();
+        switch (change) {
+            case "week" -> harness.time.pass(Duration.ofDays(7));
+            case "host" -> harness.benchmarkMs = 70;
+            case "seed" -> options.put("chaos.seed", "2");
+            case "clients" -> replace("reference.yaml", "\"web:80\"", "\"web:80\", rate: 7");
+            case "promises" -> replace("release.yaml", "3m", "4m");
+            case "namedFile" -> replace("rows", "1", "2");
+            case "trials" -> option(RunOption.TRIALS, "2");
+            default -> {
+                for (var file : harness.cache().resolve("references").toFile().listFiles()) {
+                    var lines = Files.readAllLines(file.toPath());
+                    Files.write(file.toPath(), lines.subList(0, lines.size() / 2));
+                }
+            }
+        }
+        assertThat(run()).isEqualTo(MEASURED);
+    }
+
+    @Test
+    void anUnexpectedResultOfTheReferenceIsNotCached() {
+        against();
+        options.put("chaos.faults", "a");
+        outages("reference a", 40, 5);
+        run();
+        assertThat(run()).contains("install reference, reference a 1.1 HELD\n");
+    }
+
+    @Test
+    void aCacheThatCannotBeWrittenCostsOnlyTime() throws IOException {
+        Files.writeString(Files.createDirectories(harness.cache()).resolve("references"), "");
+        fillCache();
+        assertThat(exitCode).isZero();
+    }
+
+    @Test
+    void theFirstFailureEndsAGateWithAReference() {
+        against();
+        outages("release a", 40);
+        assertThat(run()).isEqualTo("""
+            install reference, release upgrade 1.1 HELD
+            install release, release a 1.1 BROKEN
+            """);
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("not tested    shop.b: the gate failed before its first trial")
+                .doesNotContain("UNPROVEN");
     }
 
     @Test

@@ -147,7 +147,8 @@ public record GatePolicy(
         baseline.ifPresent(known -> notCompared.addAll(caveats(known, setting, names)));
 
         var missing = required.stream().filter(name -> !names.contains(name)).toList();
-        if (!missing.isEmpty()) {
+        // A failed gate needs no further evidence.
+        if (!missing.isEmpty() && worse.isEmpty()) {
             unproven.add(missing.size() + " of " + required.size() + " required experiments were not run: "
                     + Words.first(NAMED, missing));
         }
@@ -164,7 +165,7 @@ public record GatePolicy(
                 unproven,
                 notCompared,
                 times,
-                reference.map(ReferenceTrials::name),
+                reference.map(ReferenceTrials::label),
                 List.of(),
                 figures);
     }

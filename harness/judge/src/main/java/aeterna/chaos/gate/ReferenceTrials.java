@@ -1,6 +1,7 @@
 package aeterna.chaos.gate;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.verdict.trial.Series;
 import java.util.List;
@@ -33,6 +34,21 @@ public record ReferenceTrials(
     /** The same reference with other trials, and without its upgrade. */
     public ReferenceTrials with(List<History> trials) {
         return new ReferenceTrials(name, trials, Optional.empty(), unpaired, samePromises);
+    }
+
+    /** Its name, and how many of its trials earlier runs have measured. */
+    public String label() {
+        var cached = histories.stream().filter(ReferenceTrials::isCached).count();
+        return name + (cached == 0 ? "" : ", with " + cached + (cached == 1 ? " cached trial" : " cached trials"));
+    }
+
+    public static boolean isCached(History trial) {
+        return trial.first(ReleaseEvent.Recalled.class).isPresent();
+    }
+
+    /** Whether an attempt was short of CPU, before its fault or during it. */
+    public static boolean isShortOfCpu(History attempt) {
+        return ExperimentComparison.shortOfCpu(attempt);
     }
 
     /** Whether it runs that experiment too. One that takes turns has a number in its name. */

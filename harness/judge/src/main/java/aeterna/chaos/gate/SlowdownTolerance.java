@@ -36,7 +36,8 @@ public record SlowdownTolerance(OptionalDouble margin, OptionalDouble maxSlowdow
         return OptionalDouble.of(percent / 100.0);
     }
 
-    boolean needsProof() {
+    /** Whether the trials must rule out a slowdown, and not only fail to show one. */
+    public boolean needsProof() {
         return maxSlowdown.isPresent();
     }
 

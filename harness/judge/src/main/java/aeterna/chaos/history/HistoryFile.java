@@ -7,6 +7,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.StoredEntries.HistoryCache;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,14 @@ public final class HistoryFile implements AutoCloseable {
 
     public SecretMask mask() {
         return mask;
+    }
+
+    /** Adds a finished history as it is. */
+    public void append(History history) throws IOException {
+        for (var entry : history.entries()) {
+            lines.write(entry);
+        }
+        lines.sync();
     }
 
     /** Begins the next scenario's history; the one before is closed by then. */

@@ -214,6 +214,7 @@ class HistoryFileTest {
                         List.of(new OperationResult("GET /a", true, OperationResult.CallOutcome.FAILED, "HTTP 500")),
                         List.of("GET /b")))
                 .add(new LedgerEvent.WritesFound(10, 3))
+                .add(new ReleaseEvent.Recalled(10))
                 .add(new RunEvent.CpuShortage(10, 2, 0.3, 3, RunEvent.ShortageResponse.LOWER))
                 .add(new RunEvent.OutageSaturated(10, seconds, seconds))
                 .add(new RunEvent.LeaderHit(10, "postgres", "postgres-1", Optional.of(seconds)))

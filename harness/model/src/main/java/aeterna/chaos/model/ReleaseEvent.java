@@ -79,6 +79,9 @@ public sealed interface ReleaseEvent extends Entry {
     /** What an experiment other than an upgrade did to the clients, measured as a step of an upgrade is. */
     record DisruptionMeasured(long at, StepDisruption disruption) implements ReleaseEvent {}
 
+    /** An earlier run measured this trial of the reference, and this run took it from the cache. */
+    record Recalled(long at) implements ReleaseEvent {}
+
     /** The controller of a pod that an upgrade replaced. A bare pod has its own name, and the kind {@code Pod}. */
     record ReplacedWorkload(String namespace, String kind, String name) {
         /** Whether {@code kubectl rollout restart} applies to it. */

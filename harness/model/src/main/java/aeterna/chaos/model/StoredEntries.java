@@ -34,6 +34,7 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.ReplicasSeen.class,
             ReleaseEvent.UpgradeMeasured.class,
             ReleaseEvent.RollbackBegan.class,
+            ReleaseEvent.Recalled.class,
             MigrationEvent.DataSeeded.class,
             MigrationEvent.TableLocked.class,
             MigrationEvent.RowsLost.class,
