@@ -37,7 +37,7 @@ final class ClientLedger implements AutoCloseable {
         this.reader = reader;
         this.prefix = prefix;
         this.clock = clock;
-        replicas = new ReplicaCheck(client.name(), reader, clock, recorder);
+        replicas = new ReplicaCheck(client, reader, clock, recorder);
     }
 
     /** Adds a key. False if the read-back is over, so that nothing would look for it. */

@@ -2,14 +2,17 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Replicas;
+import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.LedgerEvent.ReplicaRead;
 import aeterna.chaos.model.LedgerEvent.ReplicaState;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +31,7 @@ final class ReplicaCheck implements AutoCloseable {
     private static final Duration STEP = Duration.ofSeconds(5);
 
     private final String client;
+    private final Comparator<String> order;
     private final Reader reader;
     private final Clock clock;
     private final Recorder recorder;
@@ -45,8 +49,10 @@ final class ReplicaCheck implements AutoCloseable {
 
     private record RecordedState(ReplicaState state, boolean complete) {}
 
-    ReplicaCheck(String client, Reader reader, Clock clock, Recorder recorder) {
-        this.client = client;
+    ReplicaCheck(Client client, Reader reader, Clock clock, Recorder recorder) {
+        this.client = client.name();
+        // The two writers of an endpoint are read back at the same time, so they begin with different pods.
+        order = client.connection() == Op.Connection.NEW ? Comparator.naturalOrder() : Comparator.reverseOrder();
         this.reader = reader;
         this.clock = clock;
         this.recorder = recorder;
@@ -105,9 +111,9 @@ final class ReplicaCheck implements AutoCloseable {
 
     /** True if there is more to read. */
     private boolean scan(long until) throws Exception {
-        Map<String, KeyLookup> ready;
+        var ready = new TreeMap<String, KeyLookup>(order);
         try {
-            ready = new TreeMap<>(replicas.orElseThrow().ready());
+            ready.putAll(replicas.orElseThrow().ready());
         } catch (IOException | RuntimeException failed) {
             if (!scans.isEmpty()) {
                 throw failed;

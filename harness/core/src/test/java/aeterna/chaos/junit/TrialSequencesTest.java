@@ -313,7 +313,7 @@ class TrialSequencesTest {
             case "week" -> harness.time.pass(Duration.ofDays(7));
             case "host" -> harness.benchmarkMs = 70;
             case "seed" -> options.put("chaos.seed", "2");
-            case "clients" -> replace("reference.yaml", "\"web:80\"", "\"web:80\", rate: 7");
+            case "clients" -> replace("reference.yaml", "{tcp:", "{http:");
             case "promises" -> replace("release.yaml", "3m", "4m");
             case "namedFile" -> replace("rows", "1", "2");
             case "trials" -> option(RunOption.TRIALS, "2");
