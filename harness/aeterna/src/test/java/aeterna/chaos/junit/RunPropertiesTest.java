@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each property, held against what it asks for. */
 class RunPropertiesTest {
@@ -157,7 +158,15 @@ class RunPropertiesTest {
     @MethodSource("properties")
     void aPropertyFillsItsField(String name, String value, Function<RunRequest, Object> field, Object expected) {
         assertThat(field.apply(request("chaos." + name, value))).isEqualTo(expected);
-        assertThat(field.apply(request("chaos.other", value))).isNotEqualTo(expected);
+        assertThat(field.apply(request("chaos.monkey.other", value))).isNotEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"chaos.gaet", "chaos.into", "chaos.context", "chaos.image", "chaos.tryfix"})
+    void aPropertyThatNothingReadsIsRefused(String name) {
+        assertThatThrownBy(() -> request(name, "true"))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining(name);
     }
 
     @Test

@@ -42,6 +42,7 @@ record RunProperties(RunOptions options) {
 
     /** The same, with the experiments that {@code chaos.shard} splits: how long each usually takes, by name. */
     static RunRequest request(Properties properties, List<Duration> planned, Map<String, Duration> experiments) {
+        KnownProperties.require(properties);
         var given = new RunProperties(RunOptions.of(properties));
         var whole = given.request(planned);
         return Shard.parse(given.options.text(RunOption.SHARD))
