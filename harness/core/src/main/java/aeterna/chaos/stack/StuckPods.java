@@ -260,12 +260,24 @@ final class StuckPods {
         if (obstacle.nature() == Nature.BLOCKED) {
             return hasLasted(obstacle, lastProgress, operated ? OPERATOR_GRACE : BLOCKED_GRACE);
         }
+        if (hasGivenUp(obstacle.pod())) {
+            // It crashes no more, but the stack may not need it.
+            return hasLasted(obstacle, lastProgress, WARM_UP_WITHOUT_PROBE);
+        }
         var awaiting = operated ? OPERATOR_GRACE : PEER_GRACE;
         var grace = PodDependencies.mayAwaitAny(obstacle) ? awaiting : CRASH_GRACE;
         return !obstacle.retrying()
                 && obstacle.since() - lastProgress >= grace.toNanos()
                 && serving.stream()
                         .noneMatch(other -> warmedUpLater(other, obstacle) && dependencies.mayAwait(obstacle, other));
+    }
+
+    private boolean hasGivenUp(PodStartup pod) {
+        var status = pod.status();
+        return isOfJob(pod)
+                && cluster.manifest("batch/v1", "Job", status.namespace(), status.controller()).stream()
+                        .flatMap(job -> job.listAt("status", "conditions").stream())
+                        .anyMatch(condition -> condition.is("Failed", "type") && condition.is("True", "status"));
     }
 
     private boolean warmedUpLater(PodStartup pod, Obstacle crash) {

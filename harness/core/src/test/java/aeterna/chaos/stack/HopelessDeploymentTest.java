@@ -154,6 +154,27 @@ class HopelessDeploymentTest {
                 settings, scope(), Yaml.parse("stack.yaml", "app.yaml"), TIMEOUT, progress.begin("step", TIMEOUT));
     }
 
+    @Test
+    void aJobThatHasGivenUpIsNotAwaited() {
+        restarts = List.of(0);
+        new Simulated("migrate").crashes("syntax error", NEVER).owner = "Job/migrate";
+        cluster.objects.put("Job/migrate", "{status: {conditions: [{type: Failed, status: 'True'}]}}");
+
+        assertThatThrownBy(this::deploy).hasMessageContainingAll("cannot start", "migrate", "syntax error");
+        assertThat(seconds()).isBetween(90L, 100L);
+    }
+
+    @Test
+    void aStackMayStartSlowlyWithoutItsFailedJob() {
+        restarts = List.of(0);
+        new Simulated("report").crashes("no mail server", NEVER).owner = "Job/report";
+        cluster.objects.put("Job/report", "{status: {conditions: [{type: Failed, status: 'True'}]}}");
+        new Simulated("web").readyAt = 200;
+
+        deploy(() -> new Look(seconds() >= 200, "web"));
+        assertThat(seconds()).isGreaterThanOrEqualTo(200);
+    }
+
     private void failsWithinAMinute(String... causes) {
         assertThatThrownBy(this::deploy).isInstanceOf(Problem.class).hasMessageContainingAll(causes);
         assertThat(seconds()).isLessThan(60);
