@@ -87,8 +87,7 @@ record WarmUp(Experiment experiment, LoadLevel load, Timekeeper time, AttemptRec
 
     /** The start of the stack and of the clients passes. Other programs may keep a host busy all day. */
     private static boolean isNotWorthWaitingFor(RunEvent.CpuShortage shortage) {
-        return shortage.response() == RunEvent.ShortageResponse.PROCEED
-                && shortage.users().filter(RunEvent.CpuUsers::mostlyOthers).isPresent();
+        return shortage.users().filter(RunEvent.CpuUsers::mostlyOthers).isPresent();
     }
 
     /** Decided before the injection, so that the load cannot depend on the outcome. */

@@ -32,7 +32,8 @@ import org.apache.commons.codec.digest.DigestUtils;
  * The trials of a reference that earlier runs have measured, one file for each. It has only the trials that a pass needs, so a release
  * that stays in doubt is also compared with trials of its own run.
  *
- * @param stack the name of the stack file, with which its experiments begin * @param contents identifies the reference, and what it runs on
+ * @param stack the name of the stack file, with which its experiments begin
+ * @param contents identifies the reference, and what it runs on
  * @param warn hears that a trial could not be stored
  */
 record ReferenceCache(

@@ -206,6 +206,9 @@ class LoadFittingTest {
         assertThat(history.judged().verdict()).isEqualTo(Verdict.HELD);
         assertThat(history.injectedAt().orElseThrow() - history.began().at())
                 .isLessThan(ofSeconds(15).toNanos());
+        assertThat(release.get(0).last(RunEvent.CpuShortage.class).orElseThrow().at()
+                        - release.get(0).began().at())
+                .isLessThan(ofSeconds(15).toNanos());
         assertThat(history.last(RunEvent.CpuShortage.class).orElseThrow().statement())
                 .endsWith("and other programs 1.6");
     }
