@@ -77,7 +77,7 @@ func commands() []command {
 		{name: "dns", synopsis: "", runContext: runDNS},
 		{name: "volume", synopsis: "create|remove DIRECTORY", run: runVolume},
 		{name: "volumes", synopsis: "--container ID [--container ID …]", run: runVolumes},
-		{name: "powercut", synopsis: "cut|collect --container ID [--container ID …]", run: runPowerCut},
+		{name: "powercut", synopsis: "sync|cut|collect --container ID [--container ID …]", run: runPowerCut},
 		{name: "stall", synopsis: "start|hold|end|probe --container ID [--container ID …] [--volume NAME] [--delay 200ms]", runContext: runStall},
 	}
 }

@@ -37,11 +37,17 @@ type canaryReport struct {
 
 // runPowerCut switches nodes off so that their volumes lose all unsynced writes, and collects the evidence after the next boot.
 func runPowerCut(args []string, out io.Writer) error {
-	if len(args) == 0 || (args[0] != "cut" && args[0] != "collect") {
-		return usageError{"powercut: specify cut or collect"}
+	if len(args) == 0 || !slices.Contains([]string{"sync", "cut", "collect"}, args[0]) {
+		return usageError{"powercut: specify sync, cut or collect"}
 	}
 	containers, err := parseContainers("powercut", args[1:], nil)
 	if err != nil {
+		return err
+	}
+	if args[0] == "sync" {
+		for _, container := range containers {
+			err = errors.Join(err, syncVolumes(container))
+		}
 		return err
 	}
 	if args[0] == "cut" {
@@ -58,6 +64,17 @@ func runPowerCut(args []string, out io.Writer) error {
 		}
 	}
 	return nil
+}
+
+// syncVolumes writes a node's volumes to their disks, so that a later cut loses only newer writes.
+func syncVolumes(container string) error {
+	pid, err := initOf(container)
+	if err != nil {
+		return err
+	}
+	volumes, err := volumesOf(pid, container, "")
+	defer closeVolumes(volumes)
+	return errors.Join(err, inParallel(volumes, func(v *volume) error { return unix.Syncfs(v.fd()) }))
 }
 
 // cutPower may fail or be killed at any step. `power thaw` then resumes the nodes whose volumes still work, and kills

@@ -238,6 +238,7 @@ final class Attempt {
     }
 
     void startWorkloads() throws Exception {
+        fault.syncEarlierWrites();
         for (var observers : List.of(runContext.observers(), experiment.observers())) {
             for (var observer : observers) {
                 recorder.attempt("observer", AttemptRecorder.LOOK, () -> observer.watch(recorder))

@@ -68,6 +68,14 @@ final class RunningFault implements FaultInProgress {
         }
     }
 
+    /** Production was installed long ago, so a power failure must not lose what the installation has just written. */
+    void syncEarlierWrites() {
+        if (experiment.fault().requires().contains(Capability.MACHINE_POWER)
+                && testbed.capabilities().contains(Capability.VOLUMES)) {
+            testbed.disks().sync();
+        }
+    }
+
     /** Verifies the cluster's identity before the injection. */
     void verifyIdentity() throws Exception {
         try {

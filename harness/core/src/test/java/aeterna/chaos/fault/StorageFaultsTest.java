@@ -25,6 +25,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Result;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,24 @@ class StorageFaultsTest {
 
         assertVoid(run(PowerOffNode.of(pods("app-1"))), Reason.FAULT_MISSED, "unsynced canary survived");
         assertVoid(run(PowerOffNode.of(targets.zone("zone-a"))), Reason.FAULT_MISSED, "unsynced canary survived");
+    }
+
+    /** A sync after the clients' first write would hide a store that does not sync. */
+    @Test
+    void theInstallationIsSyncedBeforeTheClientsOfAPowerFailureStart() {
+        var events = new ArrayList<String>();
+        var rig = new Rig(folder);
+        world.disks.onSync = () -> events.add("sync");
+        rig.observers.add(recorder -> {
+            events.add("start");
+            return () -> {};
+        });
+
+        for (var fault : List.of(FreezePod.of(pods("app-1")), PowerOffNode.of(pods("app-1")))) {
+            rig.runner(world.testbed()).run(rig.experiment().inject(fault.holdFor(Duration.ofSeconds(5))));
+        }
+
+        assertThat(events).containsExactly("start", "sync", "start");
     }
 
     @Test

@@ -18,6 +18,9 @@ public interface Disks {
     /** The volumes of running nodes, and where their pods can keep data. */
     DiskLayout layout(Collection<String> nodes);
 
+    /** Writes every volume of every running node to its disk. */
+    void sync();
+
     /**
      * Freezes the nodes at once, drops the unsynced writes of all their volumes, and powers the nodes off. Leaves a canary on each volume.
      * After an interruption, {@link Machines#thaw} and then {@link Machines#powerOn} restore the nodes.

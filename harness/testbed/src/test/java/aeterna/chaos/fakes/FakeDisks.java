@@ -35,6 +35,9 @@ public final class FakeDisks implements Disks {
     /** Mounts in addition to /data. */
     public final List<DataMount> otherMounts = new ArrayList<>();
 
+    /** Runs when the volumes are synced. */
+    public Runnable onSync = () -> {};
+
     final Set<String> stalled = new TreeSet<>();
     private final Map<String, Canary> planted = new TreeMap<>();
     private final Map<String, Canary> collected = new HashMap<>();
@@ -65,6 +68,11 @@ public final class FakeDisks implements Disks {
                         Optional.of(Duration.ZERO),
                         false)));
         return new DiskLayout(on(nodes), mounts);
+    }
+
+    @Override
+    public void sync() {
+        onSync.run();
     }
 
     @Override

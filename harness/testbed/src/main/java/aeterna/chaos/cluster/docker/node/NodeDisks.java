@@ -62,6 +62,11 @@ public final class NodeDisks implements Disks {
     }
 
     @Override
+    public void sync() {
+        netops.runOn(netops.containers(netops.running().keySet()).keySet(), "powercut", "sync");
+    }
+
+    @Override
     public CutDisks cutPower(Collection<String> nodes) {
         var workers = machines.workers(nodes);
         var containers = netops.containers(nodes);
