@@ -22,7 +22,7 @@ func runARP(args []string, _ io.Writer) error {
 	}
 	var nodes []attempt
 	for _, container := range containers {
-		nodes = append(nodes, attempt{target: target{Container: container}})
+		nodes = append(nodes, attempt{Container: container})
 	}
 	networks, err := openNamespaces(nodes)
 	for _, ns := range networks {

@@ -42,7 +42,7 @@ var mountRoots = sync.OnceValue(func() map[string]string {
 
 func parseMountRoots(mounts string) map[string]string {
 	roots := map[string]string{}
-	for _, line := range strings.Split(mounts, "\n") {
+	for line := range strings.SplitSeq(mounts, "\n") {
 		where, what, _ := strings.Cut(line, " - ")
 		mount, system := strings.Fields(where), strings.Fields(what)
 		if len(mount) < 5 || len(system) < 3 || !strings.HasPrefix(mount[4], cgroupRoot) {
@@ -51,7 +51,7 @@ func parseMountRoots(mounts string) map[string]string {
 		root := strings.TrimSuffix(mount[3], "/")
 		switch system[0] {
 		case "cgroup":
-			for _, controller := range strings.Split(system[2], ",") {
+			for controller := range strings.SplitSeq(system[2], ",") {
 				roots[controller] = root
 			}
 		case "cgroup2":
@@ -66,12 +66,12 @@ func parseCgroups(text string) map[string]string { return cgroupsRelativeTo(moun
 
 func cgroupsRelativeTo(roots map[string]string, text string) map[string]string {
 	cgroups := map[string]string{}
-	for _, line := range strings.Split(strings.TrimSpace(text), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(text), "\n") {
 		parts := strings.SplitN(line, ":", 3)
 		if len(parts) != 3 {
 			continue
 		}
-		for _, controller := range strings.Split(parts[1], ",") {
+		for controller := range strings.SplitSeq(parts[1], ",") {
 			root, mounted := roots[controller]
 			if !mounted && len(roots) > 0 {
 				continue // the kernel may list v1 and v2 hierarchies, but only mounted ones are usable

@@ -219,7 +219,7 @@ func (s *waitSampler) longestThreadWait(cgroup string) int64 {
 		tids, _ = readSmall(path.Join(cgroup, "cgroup.threads"))
 	}
 	var longest int64
-	for _, tid := range strings.Fields(tids) {
+	for tid := range strings.FieldsSeq(tids) {
 		longest = max(longest, s.threads.growth(tid, s.elapsed))
 	}
 	return longest

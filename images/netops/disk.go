@@ -96,7 +96,7 @@ func podMountPath(pod target, mountPath string) (string, error) {
 		if err != nil {
 			continue
 		}
-		for _, line := range strings.Split(string(mounts), "\n") {
+		for line := range strings.SplitSeq(string(mounts), "\n") {
 			if point, _ := parseMount(line); point == path.Clean(mountPath) {
 				return fmt.Sprintf("/proc/%d/root%s", p.pid, path.Clean(mountPath)), nil
 			}

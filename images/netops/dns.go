@@ -82,7 +82,7 @@ func startDNS() error {
 // "" if pods can use the file as it is.
 func podResolvConf(node string) (content, upstream string) {
 	var lines []string
-	for _, line := range strings.Split(strings.TrimRight(node, "\n"), "\n") {
+	for line := range strings.SplitSeq(strings.TrimRight(node, "\n"), "\n") {
 		fields := strings.Fields(line)
 		if len(fields) == 2 && fields[0] == "nameserver" {
 			if address := net.ParseIP(fields[1]); address != nil && address.IsLoopback() {

@@ -127,7 +127,7 @@ func emptyTable(name string) (*nftables.Conn, *nftables.Table, error) {
 
 // addChain adds a chain that runs after the filter rules of kube-proxy and of NetworkPolicies. A lower position runs earlier.
 func addChain(conn *nftables.Conn, table *nftables.Table, name string, hook *nftables.ChainHook, position nftables.ChainPriority, rules ...[]expr.Any) {
-	priority := nftables.ChainPriorityRef(*nftables.ChainPriorityFilter + position)
+	priority := new(*nftables.ChainPriorityFilter + position)
 	chain := conn.AddChain(&nftables.Chain{Name: name, Table: table, Type: nftables.ChainTypeFilter, Hooknum: hook, Priority: priority})
 	for _, rule := range rules {
 		conn.AddRule(&nftables.Rule{Table: table, Chain: chain, Exprs: rule})

@@ -20,7 +20,7 @@ func dnsResponse(t *testing.T, name, address string) []byte {
 	t.Helper()
 	asked, alias := dnsmessage.MustNewName(name), dnsmessage.MustNewName("alias.test.")
 	message := dnsmessage.Message{
-		Header:    dnsmessage.Header{Response: true},
+		Response:  true,
 		Questions: []dnsmessage.Question{{Name: asked, Type: dnsmessage.TypeA, Class: dnsmessage.ClassINET}},
 		Answers: []dnsmessage.Resource{
 			{Header: dnsmessage.ResourceHeader{Name: asked, Class: dnsmessage.ClassINET}, Body: &dnsmessage.CNAMEResource{CNAME: alias}},

@@ -25,7 +25,7 @@ func newLoneNode(t *testing.T) *vethPair {
 	address, err := netlink.ParseAddr("198.51.100.1/24")
 	must(err)
 	must(node.container.AddrAdd(link, address))
-	must(node.container.LinkSetUp(&netlink.Device{LinkAttrs: netlink.LinkAttrs{Name: "lo"}}))
+	must(node.container.LinkSetUp(&netlink.Device{Name: "lo"}))
 	must(inNetns(node.namespace, func() error {
 		return os.WriteFile("/proc/sys/net/ipv4/neigh/eth0/retrans_time_ms", []byte("10"), 0)
 	}))

@@ -159,7 +159,7 @@ func numberIn(file, key string) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	for _, line := range strings.Split(string(text), "\n") {
+	for line := range strings.SplitSeq(string(text), "\n") {
 		fields := strings.Fields(line)
 		switch {
 		case key == "" && len(fields) == 1:

@@ -176,7 +176,7 @@ func queryDNS(server netip.AddrPort, name string, timeout time.Duration) error {
 		return err
 	}
 	query := []byte{0xae, 0x7e, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0}
-	for _, label := range strings.Split(strings.TrimSuffix(name, "."), ".") {
+	for label := range strings.SplitSeq(strings.TrimSuffix(name, "."), ".") {
 		query = append(append(query, byte(len(label))), label...)
 	}
 	query = append(query, 0, 0, 1, 0, 1)

@@ -56,11 +56,9 @@ func relay(in io.Reader, out io.Writer) error {
 				defer printing.Unlock()
 				fmt.Fprintln(out, verb, id, text)
 			}
-			running.Add(1)
-			go func() {
-				defer running.Done()
+			running.Go(func() {
 				reply("close", oneLine(relayConnection(ctx, argument, outgoing, reply)))
-			}()
+			})
 		case verb == "data" && known:
 			chunk, err := base64.StdEncoding.DecodeString(argument)
 			if err != nil {

@@ -144,7 +144,7 @@ func checkMounts(node *nodeView, report func(kind, what string)) error {
 	if err != nil {
 		return err
 	}
-	for _, line := range strings.Split(string(mounts), "\n") {
+	for line := range strings.SplitSeq(string(mounts), "\n") {
 		point, source := parseMount(line)
 		if !strings.HasPrefix(source, "/dev/loop") {
 			continue

@@ -157,7 +157,7 @@ func checkLegacyTables(pid int, names string, level int, report func(kind, what 
 	if err != nil {
 		return nil // this kernel has none
 	}
-	for _, table := range strings.Fields(string(tables)) {
+	for table := range strings.FieldsSeq(string(tables)) {
 		entries, err := readLegacyTable(level, table)
 		if err != nil {
 			return fmt.Errorf("table %s: %w", table, err)

@@ -140,7 +140,7 @@ type responseWriter struct {
 }
 
 func (w *responseWriter) Write(text []byte) (int, error) {
-	for _, line := range bytes.Split(bytes.TrimRight(text, "\n"), []byte{'\n'}) {
+	for line := range bytes.SplitSeq(bytes.TrimRight(text, "\n"), []byte{'\n'}) {
 		w.server.send(serveResponse{ID: w.id, Line: line})
 	}
 	return len(text), nil

@@ -71,7 +71,7 @@ func socketsOfPods(processes []process) (sockets []podSocket) {
 // parseSockets reads the format of /proc/net/tcp. It keeps the IPv4 connections that leave the pod.
 func parseSockets(pod, table string) (sockets []podSocket) {
 	listening := map[uint16]bool{}
-	for _, line := range strings.Split(table, "\n") {
+	for line := range strings.SplitSeq(table, "\n") {
 		var local, peer string
 		var row, state, unsent, unread int
 		if _, err := fmt.Sscanf(line, "%d: %s %s %x %x:%x", &row, &local, &peer, &state, &unsent, &unread); err != nil {

@@ -408,7 +408,7 @@ func awaitQueue(at target, queue uint16) error {
 			if err != nil {
 				continue
 			}
-			for _, line := range strings.Split(string(listening), "\n") {
+			for line := range strings.SplitSeq(string(listening), "\n") {
 				if fields := strings.Fields(line); len(fields) > 0 && fields[0] == strconv.Itoa(int(queue)) {
 					return nil
 				}

@@ -91,7 +91,7 @@ func TestOnlyTheFaultThatShapesTrafficRemovesTheQueueingDiscipline(t *testing.T)
 		t.Fatal(err)
 	}
 	if err := errors.Join(
-		links.LinkAdd(&netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "eth0"}, PeerName: "peer"}),
+		links.LinkAdd(&netlink.Veth{Name: "eth0", PeerName: "peer"}),
 		addRules(conn, "slow", []rule{{Hook: "out", To: "10.5.0.0/24", Action: "classify"}}),
 		addRules(conn, "deaf", []rule{{Hook: "in", Protocol: "udp", Port: 53, Action: "drop"}}),
 		conn.Flush(),

@@ -15,7 +15,7 @@ import (
 )
 
 func veth(index, parent, namespaceID int) netlink.Link {
-	return &netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "veth", Index: index, ParentIndex: parent, NetNsID: namespaceID}}
+	return &netlink.Veth{Name: "veth", Index: index, ParentIndex: parent, NetNsID: namespaceID}
 }
 
 func TestVerifyPeersAcceptsOnlyARealVethPair(t *testing.T) {
@@ -27,8 +27,8 @@ func TestVerifyPeersAcceptsOnlyARealVethPair(t *testing.T) {
 		reason          string
 	}{
 		{"a pair", veth(8, 9, 0), veth(9, 8, container), container, ""},
-		{"not a veth inside", &netlink.Macvlan{LinkAttrs: netlink.LinkAttrs{Index: 8, ParentIndex: 9}}, veth(9, 8, container), container, "macvlan, not a veth"},
-		{"not a veth outside", veth(8, 9, 0), &netlink.Bridge{LinkAttrs: netlink.LinkAttrs{Index: 9, ParentIndex: 8}}, container, "a bridge and not a veth"},
+		{"not a veth inside", &netlink.Macvlan{Index: 8, ParentIndex: 9}, veth(9, 8, container), container, "macvlan, not a veth"},
+		{"not a veth outside", veth(8, 9, 0), &netlink.Bridge{Index: 9, ParentIndex: 8}, container, "a bridge and not a veth"},
 		{"another peer", veth(8, 9, 0), veth(9, 7, container), container, "another interface"},
 		{"same numbers, another container", veth(8, 9, 0), veth(9, 8, 5), container, "another container"},
 		{"a namespace that the host does not know", veth(8, 9, 0), veth(9, 8, -1), -1, "another container"},

@@ -160,7 +160,7 @@ func hasKey(root *os.Root, name string) bool {
 func dataMounts(pod, mountinfo string, volumeByDevice map[string]string) []podMount {
 	unescape := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
 	var mounts []podMount
-	for _, line := range strings.Split(mountinfo, "\n") {
+	for line := range strings.SplitSeq(mountinfo, "\n") {
 		before, after, _ := strings.Cut(line, " - ")
 		fields := strings.Fields(before)
 		if len(fields) < 6 || !strings.HasPrefix(fields[5], "rw") {

@@ -1,5 +1,5 @@
 module aeterna.chaos/porcupine
 
-go 1.26.0
+go 1.27.0
 
 require github.com/anishathalye/porcupine v1.3.1

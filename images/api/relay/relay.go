@@ -53,11 +53,9 @@ func (r *Relay) Serve(ctx context.Context, listener net.Listener) error {
 			}
 			return err
 		}
-		open.Add(1)
-		go func() {
-			defer open.Done()
+		open.Go(func() {
 			r.pass(ctx, client.(*net.TCPConn))
-		}()
+		})
 	}
 }
 

@@ -276,8 +276,7 @@ func (s *Server) understood(w http.ResponseWriter, r *http.Request, into any, sh
 		return false
 	}
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, longest)).Decode(into); err != nil {
-		var tooLong *http.MaxBytesError
-		if errors.As(err, &tooLong) {
+		if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 			refuse(w, http.StatusRequestEntityTooLarge, "invalid_request", "the body is longer than "+strconv.Itoa(longest)+" bytes")
 			return false
 		}

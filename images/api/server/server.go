@@ -137,7 +137,7 @@ func (s *Server) admin(next http.HandlerFunc) http.HandlerFunc {
 }
 
 func hasRole(header, role string) bool {
-	for _, given := range strings.Split(header, ",") {
+	for given := range strings.SplitSeq(header, ",") {
 		if strings.EqualFold(strings.TrimSpace(given), role) {
 			return true
 		}

@@ -12,6 +12,7 @@ import (
 	"go.etcd.io/bbolt"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
 var (
@@ -63,8 +64,8 @@ func (l *diskLog) load(tx *bbolt.Tx) error {
 		}
 	}
 	if data := meta.Get(snapshotKey); data != nil {
-		var snapshot raftpb.Snapshot
-		if err := snapshot.Unmarshal(data); err != nil {
+		snapshot := new(raftpb.Snapshot)
+		if err := proto.Unmarshal(data, snapshot); err != nil {
 			return err
 		}
 		if err := l.memory.ApplySnapshot(snapshot); err != nil {
@@ -73,8 +74,8 @@ func (l *diskLog) load(tx *bbolt.Tx) error {
 		l.hasState.Store(true)
 	}
 	if data := meta.Get(hardStateKey); data != nil {
-		var hard raftpb.HardState
-		if err := hard.Unmarshal(data); err != nil {
+		hard := new(raftpb.HardState)
+		if err := proto.Unmarshal(data, hard); err != nil {
 			return err
 		}
 		if err := l.memory.SetHardState(hard); err != nil {
@@ -82,10 +83,10 @@ func (l *diskLog) load(tx *bbolt.Tx) error {
 		}
 		l.hasState.Store(true)
 	}
-	var list []raftpb.Entry
+	var list []*raftpb.Entry
 	if err := entries.ForEach(func(_, data []byte) error {
-		var entry raftpb.Entry
-		if err := entry.Unmarshal(data); err != nil {
+		entry := new(raftpb.Entry)
+		if err := proto.Unmarshal(data, entry); err != nil {
 			return err
 		}
 		list = append(list, entry)
@@ -109,14 +110,14 @@ func randomPeer() PeerID {
 func key(index uint64) []byte { return binary.BigEndian.AppendUint64(nil, index) }
 
 // save puts what Raft wants kept on disk, and then where Raft reads it.
-func (l *diskLog) save(hard raftpb.HardState, entries []raftpb.Entry, snapshot raftpb.Snapshot) error {
+func (l *diskLog) save(hard *raftpb.HardState, entries []*raftpb.Entry, snapshot *raftpb.Snapshot) error {
 	if raft.IsEmptyHardState(hard) && len(entries) == 0 && raft.IsEmptySnap(snapshot) {
 		return nil
 	}
 	err := l.db.Update(func(tx *bbolt.Tx) error {
 		bucket, meta := tx.Bucket(entriesBucket), tx.Bucket(metaBucket)
 		if !raft.IsEmptySnap(snapshot) {
-			if err := put(meta, snapshotKey, &snapshot); err != nil {
+			if err := put(meta, snapshotKey, snapshot); err != nil {
 				return err
 			}
 			// A snapshot from the leader replaces the whole log.
@@ -125,17 +126,17 @@ func (l *diskLog) save(hard raftpb.HardState, entries []raftpb.Entry, snapshot r
 			}
 		}
 		if len(entries) > 0 {
-			if err := deleteRange(bucket, entries[0].Index, math.MaxUint64); err != nil {
+			if err := deleteRange(bucket, entries[0].GetIndex(), math.MaxUint64); err != nil {
 				return err
 			}
 		}
 		for i := range entries {
-			if err := put(bucket, key(entries[i].Index), &entries[i]); err != nil {
+			if err := put(bucket, key(entries[i].GetIndex()), entries[i]); err != nil {
 				return err
 			}
 		}
 		if !raft.IsEmptyHardState(hard) {
-			return put(meta, hardStateKey, &hard)
+			return put(meta, hardStateKey, hard)
 		}
 		return nil
 	})
@@ -163,7 +164,7 @@ func (l *diskLog) compact(index uint64, members *raftpb.ConfState, state []byte,
 		return err
 	}
 	if err := l.db.Update(func(tx *bbolt.Tx) error {
-		if err := put(tx.Bucket(metaBucket), snapshotKey, &snapshot); err != nil {
+		if err := put(tx.Bucket(metaBucket), snapshotKey, snapshot); err != nil {
 			return err
 		}
 		// What memory keeps before the snapshot is not needed on disk: a restart begins at the snapshot.
@@ -178,10 +179,8 @@ func (l *diskLog) compact(index uint64, members *raftpb.ConfState, state []byte,
 	return l.memory.Compact(index - keep)
 }
 
-type message interface{ Marshal() ([]byte, error) }
-
-func put(bucket *bbolt.Bucket, key []byte, value message) error {
-	data, err := value.Marshal()
+func put(bucket *bbolt.Bucket, key []byte, value proto.Message) error {
+	data, err := proto.Marshal(value)
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"math/rand/v2"
 	"path/filepath"
 	"sync"
@@ -14,6 +15,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
 // Qdrant's timing: a follower that hears nothing for 20 to 40 ticks stands for election.
@@ -37,7 +39,7 @@ type Settings struct {
 
 // Sender takes messages to other peers, without waiting for them.
 type Sender interface {
-	Send(to PeerID, message raftpb.Message)
+	Send(to PeerID, message *raftpb.Message)
 }
 
 // View is what a node knows at one moment.
@@ -61,11 +63,11 @@ type Node struct {
 	log      *diskLog
 	raft     *raft.RawNode
 	send     Sender
-	members  raftpb.ConfState
+	members  *raftpb.ConfState
 	// known is what this peer knew to be committed when it started.
 	known uint64
 
-	received  chan raftpb.Message
+	received  chan *raftpb.Message
 	proposals chan func() error
 	reports   chan func()
 
@@ -83,7 +85,7 @@ func Open(settings Settings) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	node := &Node{settings: settings, log: log, received: make(chan raftpb.Message, 1024), proposals: make(chan func() error),
+	node := &Node{settings: settings, log: log, received: make(chan *raftpb.Message, 1024), proposals: make(chan func() error),
 		reports: make(chan func(), 64), waiters: map[uint64]chan error{}, changed: make(chan struct{}), stopped: make(chan struct{})}
 	state := newState()
 	snapshot, err := log.memory.Snapshot()
@@ -99,9 +101,9 @@ func Open(settings Settings) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	node.known = hard.Commit
-	node.members = snapshot.Metadata.ConfState
-	node.view.Store(&View{State: state, Applied: snapshot.Metadata.Index, Role: "Follower", At: time.Now()})
+	node.known = hard.GetCommit()
+	node.members = snapshot.GetMetadata().GetConfState()
+	node.view.Store(&View{State: state, Applied: snapshot.GetMetadata().GetIndex(), Role: "Follower", At: time.Now()})
 	return node, nil
 }
 
@@ -115,12 +117,12 @@ func (n *Node) New() bool { return !n.log.hasState.Load() }
 func (n *Node) Found(uri string) error {
 	state := newState()
 	state.Peers[n.ID()] = uri
-	snapshot := raftpb.Snapshot{Data: state.encode(), Metadata: raftpb.SnapshotMetadata{
-		Index: 1, Term: 1, ConfState: raftpb.ConfState{Voters: []uint64{uint64(n.ID())}}}}
-	if err := n.log.save(raftpb.HardState{Term: 1, Commit: 1}, nil, snapshot); err != nil {
+	snapshot := &raftpb.Snapshot{Data: state.encode(), Metadata: &raftpb.SnapshotMetadata{
+		Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &raftpb.ConfState{Voters: []uint64{uint64(n.ID())}}}}
+	if err := n.log.save(&raftpb.HardState{Term: new(uint64(1)), Commit: new(uint64(1))}, nil, snapshot); err != nil {
 		return err
 	}
-	n.members = snapshot.Metadata.ConfState
+	n.members = snapshot.GetMetadata().GetConfState()
 	n.view.Store(&View{State: state, Applied: 1, Role: "Follower", At: time.Now()})
 	return nil
 }
@@ -134,9 +136,7 @@ func (n *Node) Replayed(ctx context.Context) error {
 func (n *Node) Introduce(peers map[PeerID]string) {
 	view := *n.View()
 	view.State = view.State.clone()
-	for id, uri := range peers {
-		view.State.Peers[id] = uri
-	}
+	maps.Copy(view.State.Peers, peers)
 	n.view.Store(&view)
 }
 
@@ -164,7 +164,7 @@ func (n *Node) run(ctx context.Context) error {
 		return err
 	}
 	n.raft = node
-	if len(n.members.Voters) == 1 && n.members.Voters[0] == uint64(n.ID()) {
+	if len(n.members.GetVoters()) == 1 && n.members.GetVoters()[0] == uint64(n.ID()) {
 		// Nobody else can be asked, so there is no election to wait for.
 		if err := node.Campaign(); err != nil {
 			return err
@@ -204,7 +204,7 @@ func (n *Node) drain() error {
 			return fmt.Errorf("the Raft log cannot be written: %w", err)
 		}
 		for _, message := range ready.Messages {
-			n.send.Send(PeerID(message.To), message)
+			n.send.Send(PeerID(message.GetTo()), message)
 		}
 		if err := n.apply(ready); err != nil {
 			return err
@@ -223,7 +223,7 @@ func (n *Node) apply(ready raft.Ready) error {
 		if err != nil {
 			return err
 		}
-		state, applied, n.members = decoded, ready.Snapshot.Metadata.Index, ready.Snapshot.Metadata.ConfState
+		state, applied, n.members = decoded, ready.Snapshot.GetMetadata().GetIndex(), ready.Snapshot.GetMetadata().GetConfState()
 	} else if len(ready.CommittedEntries) == 0 {
 		return nil
 	} else {
@@ -236,34 +236,34 @@ func (n *Node) apply(ready raft.Ready) error {
 	var outcomes []outcome
 	changed := false
 	for _, entry := range ready.CommittedEntries {
-		applied = entry.Index
-		switch entry.Type {
+		applied = entry.GetIndex()
+		switch entry.GetType() {
 		case raftpb.EntryNormal:
 			if len(entry.Data) == 0 {
 				continue // a new leader's first entry
 			}
 			var command Command
 			if err := json.Unmarshal(entry.Data, &command); err != nil {
-				return fmt.Errorf("log entry %d cannot be read: %w", entry.Index, err)
+				return fmt.Errorf("log entry %d cannot be read: %w", entry.GetIndex(), err)
 			}
-			outcomes = append(outcomes, outcome{command.ID, state.apply(command, entry.Index)})
+			outcomes = append(outcomes, outcome{command.ID, state.apply(command, entry.GetIndex())})
 		case raftpb.EntryConfChange:
-			var change raftpb.ConfChange
-			if err := change.Unmarshal(entry.Data); err != nil {
-				return fmt.Errorf("log entry %d cannot be read: %w", entry.Index, err)
+			change := new(raftpb.ConfChange)
+			if err := proto.Unmarshal(entry.Data, change); err != nil {
+				return fmt.Errorf("log entry %d cannot be read: %w", entry.GetIndex(), err)
 			}
-			n.members, changed = *n.raft.ApplyConfChange(change), true
-			switch change.Type {
+			n.members, changed = n.raft.ApplyConfChange(change), true
+			switch change.GetType() {
 			case raftpb.ConfChangeRemoveNode:
-				state.removePeer(PeerID(change.NodeID), entry.Index)
+				state.removePeer(PeerID(change.GetNodeId()), entry.GetIndex())
 			default:
 				if len(change.Context) > 0 {
-					state.Peers[PeerID(change.NodeID)] = string(change.Context)
+					state.Peers[PeerID(change.GetNodeId())] = string(change.Context)
 				}
 			}
-			outcomes = append(outcomes, outcome{change.ID, nil})
+			outcomes = append(outcomes, outcome{change.GetId(), nil})
 		default:
-			return fmt.Errorf("log entry %d is of a kind that nobody here proposes: %s", entry.Index, entry.Type)
+			return fmt.Errorf("log entry %d is of a kind that nobody here proposes: %s", entry.GetIndex(), entry.GetType())
 		}
 	}
 	n.publish(state, applied)
@@ -280,12 +280,12 @@ func (n *Node) apply(ready raft.Ready) error {
 func (n *Node) publish(state *State, applied uint64) {
 	before := n.View()
 	basic := n.raft.BasicStatus()
-	view := &View{State: before.State, Applied: before.Applied, Commit: basic.Commit, Term: basic.Term, Leader: PeerID(basic.Lead),
+	view := &View{State: before.State, Applied: before.Applied, Commit: basic.GetCommit(), Term: basic.GetTerm(), Leader: PeerID(basic.Lead),
 		Role: role(basic.RaftState), At: time.Now()}
 	if state != nil {
 		view.State, view.Applied = state, applied
 	}
-	for _, voter := range n.members.Voters {
+	for _, voter := range n.members.GetVoters() {
 		view.Voter = view.Voter || voter == uint64(n.ID())
 	}
 	if view.Commit > view.Applied {
@@ -314,11 +314,10 @@ func role(state raft.StateType) string {
 func (n *Node) compact(now bool) error {
 	view := n.View()
 	snapshot, err := n.log.memory.Snapshot()
-	if err != nil || view.Applied <= snapshot.Metadata.Index || !now && view.Applied < snapshot.Metadata.Index+n.settings.CompactEntries {
+	if err != nil || view.Applied <= snapshot.GetMetadata().GetIndex() || !now && view.Applied < snapshot.GetMetadata().GetIndex()+n.settings.CompactEntries {
 		return err
 	}
-	members := n.members
-	if err := n.log.compact(view.Applied, &members, view.State.encode(), keptEntries); err != nil {
+	if err := n.log.compact(view.Applied, n.members, view.State.encode(), keptEntries); err != nil {
 		return fmt.Errorf("the Raft log cannot be compacted: %w", err)
 	}
 	return nil
@@ -326,14 +325,14 @@ func (n *Node) compact(now bool) error {
 
 // promote makes a learner a voter once it has the leader's log, one at a time.
 func (n *Node) promote() {
-	if len(n.members.Learners) == 0 || n.raft.BasicStatus().RaftState != raft.StateLeader {
+	if len(n.members.GetLearners()) == 0 || n.raft.BasicStatus().RaftState != raft.StateLeader {
 		return
 	}
 	status := n.raft.Status()
 	for id, progress := range status.Progress {
-		if progress.IsLearner && progress.Match >= status.Commit {
+		if progress.IsLearner && progress.Match >= status.GetCommit() {
 			// Refused while another change is under way; the next tick asks again.
-			_ = n.raft.ProposeConfChange(raftpb.ConfChange{Type: raftpb.ConfChangeAddNode, NodeID: id})
+			_ = n.raft.ProposeConfChange(&raftpb.ConfChange{Type: raftpb.ConfChangeAddNode.Enum(), NodeId: new(id)})
 			return
 		}
 	}
@@ -375,7 +374,7 @@ func (n *Node) Await(ctx context.Context, knows func(*View) bool) error {
 }
 
 // Receive takes a message from another peer; when the node does not keep up, it is lost, which Raft expects of messages.
-func (n *Node) Receive(message raftpb.Message) {
+func (n *Node) Receive(message *raftpb.Message) {
 	select {
 	case n.received <- message:
 	default:
@@ -419,17 +418,17 @@ func (n *Node) AddPeer(ctx context.Context, peer PeerID, uri string) error {
 	if there && known == uri {
 		return nil
 	}
-	change := raftpb.ConfChange{ID: rand.Uint64(), Type: raftpb.ConfChangeAddLearnerNode, NodeID: uint64(peer), Context: []byte(uri)}
+	change := &raftpb.ConfChange{Id: new(rand.Uint64()), Type: raftpb.ConfChangeAddLearnerNode.Enum(), NodeId: new(uint64(peer)), Context: []byte(uri)}
 	if there {
-		change.Type = raftpb.ConfChangeUpdateNode
+		change.Type = raftpb.ConfChangeUpdateNode.Enum()
 	}
-	return n.propose(ctx, change.ID, func() error { return n.raft.ProposeConfChange(change) })
+	return n.propose(ctx, change.GetId(), func() error { return n.raft.ProposeConfChange(change) })
 }
 
 // RemovePeer forgets a peer and its copies.
 func (n *Node) RemovePeer(ctx context.Context, peer PeerID) error {
-	change := raftpb.ConfChange{ID: rand.Uint64(), Type: raftpb.ConfChangeRemoveNode, NodeID: uint64(peer)}
-	return n.propose(ctx, change.ID, func() error { return n.raft.ProposeConfChange(change) })
+	change := &raftpb.ConfChange{Id: new(rand.Uint64()), Type: raftpb.ConfChangeRemoveNode.Enum(), NodeId: new(uint64(peer))}
+	return n.propose(ctx, change.GetId(), func() error { return n.raft.ProposeConfChange(change) })
 }
 
 // propose repeats a proposal that may have been lost on its way to a leader; carrying it out twice has no effect.

@@ -12,6 +12,7 @@ import (
 
 	"aeterna.chaos/qdrant/consensus"
 	"go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
 )
 
 // SendFailure is what GET /cluster tells about messages that did not arrive.
@@ -29,7 +30,7 @@ type messenger struct {
 	timeout time.Duration
 
 	mutex    sync.Mutex
-	lanes    map[consensus.PeerID]chan raftpb.Message
+	lanes    map[consensus.PeerID]chan *raftpb.Message
 	failures map[string]*SendFailure
 }
 
@@ -42,15 +43,15 @@ const (
 // until their leader is gone, and the name server may be gone with it.
 func newMessenger(ctx context.Context, node *consensus.Node, timeout time.Duration, connections http.RoundTripper) *messenger {
 	return &messenger{ctx: ctx, node: node, client: &http.Client{Transport: connections}, timeout: timeout,
-		lanes: map[consensus.PeerID]chan raftpb.Message{}, failures: map[string]*SendFailure{}}
+		lanes: map[consensus.PeerID]chan *raftpb.Message{}, failures: map[string]*SendFailure{}}
 }
 
 // Send puts a message on its lane; on a full lane it is lost, which Raft expects of messages.
-func (m *messenger) Send(to consensus.PeerID, message raftpb.Message) {
+func (m *messenger) Send(to consensus.PeerID, message *raftpb.Message) {
 	m.mutex.Lock()
 	lane, there := m.lanes[to]
 	if !there {
-		lane = make(chan raftpb.Message, laneLength)
+		lane = make(chan *raftpb.Message, laneLength)
 		m.lanes[to] = lane
 		go m.carry(to, lane)
 	}
@@ -58,15 +59,15 @@ func (m *messenger) Send(to consensus.PeerID, message raftpb.Message) {
 	select {
 	case lane <- message:
 	default:
-		if message.Type == raftpb.MsgSnap {
+		if message.GetType() == raftpb.MsgSnap {
 			go m.node.SnapshotSent(to, false)
 		}
 	}
 }
 
-func (m *messenger) carry(to consensus.PeerID, lane chan raftpb.Message) {
+func (m *messenger) carry(to consensus.PeerID, lane chan *raftpb.Message) {
 	for {
-		var batch []raftpb.Message
+		var batch []*raftpb.Message
 		select {
 		case <-m.ctx.Done():
 			return
@@ -83,7 +84,7 @@ func (m *messenger) carry(to consensus.PeerID, lane chan raftpb.Message) {
 		}
 		snapshot := false
 		for i := range batch {
-			snapshot = snapshot || batch[i].Type == raftpb.MsgSnap
+			snapshot = snapshot || batch[i].GetType() == raftpb.MsgSnap
 		}
 		// An address may have changed meanwhile, or the peer been removed.
 		uri, known := m.node.View().State.Peers[to]
@@ -101,10 +102,10 @@ func (m *messenger) carry(to consensus.PeerID, lane chan raftpb.Message) {
 	}
 }
 
-func (m *messenger) post(uri string, batch []raftpb.Message, snapshot bool) error {
+func (m *messenger) post(uri string, batch []*raftpb.Message, snapshot bool) error {
 	var body []byte
 	for i := range batch {
-		data, err := batch[i].Marshal()
+		data, err := proto.Marshal(batch[i])
 		if err != nil {
 			return err
 		}
@@ -161,15 +162,15 @@ func (m *messenger) Failures() map[string]SendFailure {
 }
 
 // read is the other end of post.
-func readMessages(body []byte) ([]raftpb.Message, error) {
-	var messages []raftpb.Message
+func readMessages(body []byte) ([]*raftpb.Message, error) {
+	var messages []*raftpb.Message
 	for len(body) > 0 {
 		length, used := binary.Uvarint(body)
 		if used <= 0 || length > uint64(len(body)-used) {
 			return nil, fmt.Errorf("a cut-off message")
 		}
-		var message raftpb.Message
-		if err := message.Unmarshal(body[used : used+int(length)]); err != nil {
+		message := new(raftpb.Message)
+		if err := proto.Unmarshal(body[used:used+int(length)], message); err != nil {
 			return nil, err
 		}
 		messages = append(messages, message)

@@ -1,7 +1,6 @@
 package peer
 
 import (
-	"context"
 	"log/slog"
 	"net"
 	"net/http"
@@ -24,8 +23,7 @@ func TestMessagesTakeTheConnectionsThatAreThere(t *testing.T) {
 	}
 	other.Start()
 	defer other.Close()
-	ctx, end := context.WithCancel(context.Background())
-	defer end()
+	ctx := t.Context()
 	peer, err := New(ctx, Settings{Folder: t.TempDir(), TickPeriod: time.Second, MessageTicks: 10, CompactEntries: 128, Log: slog.Default()})
 	if err != nil {
 		t.Fatal(err)
@@ -34,7 +32,7 @@ func TestMessagesTakeTheConnectionsThatAreThere(t *testing.T) {
 	if err := peer.calls.ask(ctx, other.URL, "/anything", struct{}{}, nil); err != nil {
 		t.Fatal(err)
 	}
-	if err := peer.messages.post(other.URL, []raftpb.Message{{Type: raftpb.MsgPreVoteResp}}, false); err != nil {
+	if err := peer.messages.post(other.URL, []*raftpb.Message{{Type: raftpb.MsgPreVoteResp.Enum()}}, false); err != nil {
 		t.Fatal(err)
 	}
 	if opened.Load() != 1 {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"aeterna.chaos/qdrant/consensus"
@@ -77,10 +78,8 @@ func (p *Peer) refill(ctx context.Context, collection string, incarnation uint64
 // current says whether a transfer still goes on, as far as this peer knows.
 func (p *Peer) current(collection string, transfer consensus.Transfer) bool {
 	if c, there := p.View().State.Collections[collection]; there {
-		for _, each := range c.Transfers {
-			if each == transfer {
-				return true
-			}
+		if slices.Contains(c.Transfers, transfer) {
+			return true
 		}
 	}
 	return false

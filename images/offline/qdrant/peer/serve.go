@@ -53,7 +53,7 @@ func (p *Peer) raft(w http.ResponseWriter, r *http.Request) {
 	}
 	for _, message := range messages {
 		// Meant for the peer that had this address before, with the volume that is gone.
-		if message.To != uint64(p.ID()) {
+		if message.GetTo() != uint64(p.ID()) {
 			http.Error(w, "another peer is here now", http.StatusNotFound)
 			return
 		}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -85,12 +86,7 @@ func (f *Filter) Holds(point *Point) bool {
 
 func (c *Condition) holds(point *Point) bool {
 	if c.HasID != nil {
-		for _, id := range c.HasID {
-			if id == point.ID {
-				return true
-			}
-		}
-		return false
+		return slices.Contains(c.HasID, point.ID)
 	}
 	value, there := lookUp(point.Payload, c.Key)
 	if !there {
@@ -98,12 +94,7 @@ func (c *Condition) holds(point *Point) bool {
 	}
 	// A list passes when one of its elements does.
 	if list, is := value.([]any); is {
-		for _, element := range list {
-			if c.Match.holds(element) {
-				return true
-			}
-		}
-		return false
+		return slices.ContainsFunc(list, c.Match.holds)
 	}
 	return c.Match.holds(value)
 }

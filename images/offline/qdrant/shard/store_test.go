@@ -245,7 +245,7 @@ func TestNearestFollowsUpdatesDeletionsAndFilters(t *testing.T) {
 		var want []Scored
 		for _, each := range stored {
 			if each.Payload["shown"] == true {
-				want = append(want, Scored{Record: Record{Point: each}, Score: 2 * float64(each.Vector[0])})
+				want = append(want, Scored{Point: each, Score: 2 * float64(each.Vector[0])})
 			}
 		}
 		found, err := store.Nearest([]float32{2}, "Dot", filter, 4)

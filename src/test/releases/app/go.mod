@@ -1,3 +1,3 @@
 module aeterna.chaos/releases
 
-go 1.24.0
+go 1.27.0

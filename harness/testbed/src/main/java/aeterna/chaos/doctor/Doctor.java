@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +37,6 @@ public record Doctor(
 
     private static final String ENGINE_SOCKET = "/var/run/docker.sock";
     private static final List<String> ENGINE_PACKAGES = List.of("docker.io", "containerd", "runc", "iptables");
-    private static final Pattern MAVEN_VERSION = Pattern.compile("Apache Maven (\\d+)\\.(\\d+)\\.(\\d+)");
 
     /** A quick check for the required tools that starts no process. If it fails, {@link #examine} gives the details. */
     public boolean seesTools() {
@@ -53,11 +50,7 @@ public record Doctor(
     public List<Diagnosis> examine() {
         var diagnoses = new ArrayList<Diagnosis>();
         diagnoses.add(Diagnosis.ok("JDK", System.getProperty("java.version")));
-        boolean packaged = ShippedPrograms.areIn(recipes);
-        if (!packaged) {
-            diagnoses.add(maven());
-        }
-        diagnoses.add(go(packaged));
+        diagnoses.add(go(ShippedPrograms.areIn(recipes)));
         diagnoses.add(Diagnosis.ok(
                 "kind",
                 new KindProgram(host.programs(), host.environment())
@@ -94,34 +87,6 @@ public record Doctor(
         return diagnoses;
     }
 
-    private Diagnosis maven() {
-        if (host.programs().find("mvn").isEmpty()) {
-            return Diagnosis.missing("Maven", "not installed", "Install Maven 3.8.6 or newer.")
-                    .fixedBy(new AutoFix.Packages(List.of("maven")));
-        }
-        Output answer;
-        try {
-            answer = host.programs()
-                    .capture(Invocation.of("mvn", "-B", "-version")
-                            .in(host.root())
-                            .atMost(Host.TIMEOUT));
-        } catch (Problem slow) {
-            // Maven may time out on a busy host. The other checks still run.
-            return Diagnosis.warning("Maven", slow.getMessage(), slow.remedy());
-        }
-        Matcher version = MAVEN_VERSION.matcher(answer.out());
-        if (!version.find()) {
-            return Diagnosis.warning("Maven", "unknown version", "Run mvn -version.");
-        }
-        int number = Integer.parseInt(version.group(1)) * 10_000
-                + Integer.parseInt(version.group(2)) * 100
-                + Integer.parseInt(version.group(3));
-        String seen = version.group(1) + "." + version.group(2) + "." + version.group(3);
-        return number >= 30_806
-                ? Diagnosis.ok("Maven", seen)
-                : Diagnosis.missing("Maven", seen + " is too old", "Install Maven 3.8.6 or newer.");
-    }
-
     private Diagnosis go(boolean packaged) {
         return toolchain
                 .find()
@@ -131,7 +96,7 @@ public record Doctor(
                             .installed()
                             .map(old -> old + " is too old")
                             .orElse("not installed");
-                    var install = "Install Go " + toolchain.needed() + " or newer";
+                    var install = "Install Go " + GoToolchain.OLDEST + " or newer";
                     return (packaged
                                     ? Diagnosis.warning(
                                             "Go",

@@ -69,12 +69,11 @@ public record Footprint(int nodes, NodeKind kind, List<StackImage> images) {
     }
 
     double memory() {
-        double ofNodes =
-                switch (kind) {
-                    case RUNNING -> 0;
-                    case OURS -> nodes * MEMORY_OF_NODE;
-                    case UPSTREAM -> MEMORY_OF_UPSTREAM_SERVER + (nodes - 1) * MEMORY_OF_UPSTREAM_AGENT;
-                };
+        double ofNodes = switch (kind) {
+            case RUNNING -> 0;
+            case OURS -> nodes * MEMORY_OF_NODE;
+            case UPSTREAM -> MEMORY_OF_UPSTREAM_SERVER + (nodes - 1) * MEMORY_OF_UPSTREAM_AGENT;
+        };
         return ofNodes
                 + images.stream()
                         .mapToDouble(image -> image.upstream() ? MEMORY_OF_UPSTREAM_IMAGE : MEMORY_OF_IMAGE)
@@ -82,12 +81,11 @@ public record Footprint(int nodes, NodeKind kind, List<StackImage> images) {
     }
 
     double disk() {
-        double ofNode =
-                switch (kind) {
-                    case RUNNING -> 0;
-                    case OURS -> DISK_OF_NODE;
-                    case UPSTREAM -> DISK_OF_UPSTREAM_NODE;
-                };
+        double ofNode = switch (kind) {
+            case RUNNING -> 0;
+            case OURS -> DISK_OF_NODE;
+            case UPSTREAM -> DISK_OF_UPSTREAM_NODE;
+        };
         return nodes * ofNode
                 + images.stream().mapToDouble(image -> image.disk(nodes)).sum();
     }

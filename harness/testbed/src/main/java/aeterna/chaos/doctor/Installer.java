@@ -72,17 +72,17 @@ public record Installer(Host host, GoToolchain toolchain, Path home, Timekeeper 
 
     /** Carries out one fix; throws a {@link Problem} when it does not work. */
     public void apply(AutoFix fix, Progress progress) {
-        if (fix instanceof AutoFix.Packages packages) {
-            install(packages, progress);
-        } else if (fix instanceof AutoFix.Toolchain) {
-            if (toolchain.find().isEmpty()) {
-                toolchain.fetch(progress);
+        switch (fix) {
+            case AutoFix.Packages packages -> install(packages, progress);
+            case AutoFix.Toolchain _ -> {
+                if (toolchain.find().isEmpty()) {
+                    toolchain.fetch(progress);
+                }
             }
-        } else if (fix instanceof AutoFix.StartEngine) {
-            new EngineSetup(host, home, ENGINE_TIMEOUT, time).start(progress);
-        } else if (fix instanceof AutoFix.KernelSetting setting) {
+            case AutoFix.StartEngine _ -> new EngineSetup(host, home, ENGINE_TIMEOUT, time).start(progress);
             // Where it is refused the diagnosis remains, as a warning.
-            host.programs().capture(asRoot("sysctl", "-w", setting.name() + "=" + setting.value()));
+            case AutoFix.KernelSetting setting ->
+                host.programs().capture(asRoot("sysctl", "-w", setting.name() + "=" + setting.value()));
         }
     }
 

@@ -15,21 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds a Go that is new enough, and fetches one as a Go module where the distribution's own is too old. */
 public final class GoToolchain {
-    /** The oldest Go that can be used. It downloads a newer toolchain for the modules that need one. */
-    public static final String OLDEST = "1.24";
+    /** The oldest Go that can be used: the highest {@code go} line of the modules. */
+    public static final String OLDEST = "1.27";
 
-    /** The highest {@code go} line of the modules. A Go whose GOTOOLCHAIN forbids downloads must have this version. */
-    public static final String NEWEST_NEEDED = "1.26.6";
-
-    private static final String FETCHED = "go1.26.8";
+    private static final String FETCHED = "go1.27.5";
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration FETCHING = Duration.ofSeconds(30);
-    private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)(?:\\.(\\d+))?");
+    private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)");
 
     private final Programs programs;
     private final Map<String, String> environment;
@@ -46,7 +42,7 @@ public final class GoToolchain {
      * A Go that can be used.
      *
      * @param command the program
-     * @param version such as {@code go1.26.8}
+     * @param version such as {@code go1.27.5}
      * @param fetched whether it came as a Go module
      */
     public record Go(String command, String version, boolean fetched) {
@@ -66,12 +62,10 @@ public final class GoToolchain {
     public Optional<Go> find() {
         for (String command :
                 List.of("go", "/usr/local/go/bin/go", fetchedCommand().toString())) {
-            var found = inspect(command).filter(InstalledGo::newEnough);
+            var found = inspect(command).filter(GoToolchain::newEnough);
             if (found.isPresent()) {
                 return Optional.of(new Go(
-                        command,
-                        found.get().version(),
-                        command.equals(fetchedCommand().toString())));
+                        command, found.get(), command.equals(fetchedCommand().toString())));
             }
         }
         return Optional.empty();
@@ -81,20 +75,14 @@ public final class GoToolchain {
     Go require() {
         return find().orElseThrow(() -> new Problem(
                 inspect("go")
-                        .map(old ->
-                                "the installed Go, " + old.version() + ", is too old: " + old.needed() + " is needed")
+                        .map(old -> "the installed Go, " + old + ", is too old: " + OLDEST + " is needed")
                         .orElse("Go is not installed: " + OLDEST + " or newer is needed"),
                 "Install a current Go. On Debian, you can run ./chaos doctor --install as root."));
     }
 
     /** The version of the Go on the PATH, however old. */
     public Optional<String> installed() {
-        return inspect("go").map(InstalledGo::version);
-    }
-
-    /** The oldest version that would do in place of the Go on the PATH. */
-    public String needed() {
-        return inspect("go").map(InstalledGo::needed).orElse(OLDEST);
+        return inspect("go");
     }
 
     /** Whether there is a Go that is new enough, or an older one that can fetch it. */
@@ -151,34 +139,24 @@ public final class GoToolchain {
         return Path.of(modules, "golang.org", "toolchain@v0.0.1-" + FETCHED + "." + Platform.ofHost(), "bin", "go");
     }
 
-    private Optional<InstalledGo> inspect(String command) {
+    private Optional<String> inspect(String command) {
         if (programs.find(command).isEmpty()) {
             return Optional.empty();
         }
         // Outside of every module, so that no go.mod makes it switch to another toolchain.
-        Output answer = programs.capture(Invocation.of(command, "env", "GOVERSION", "GOTOOLCHAIN")
-                .in(Path.of("/"))
-                .atMost(TIMEOUT));
-        var lines = answer.out().lines().toList();
-        if (!answer.ok() || !answer.out().startsWith("go")) {
-            return Optional.empty();
-        }
-        boolean downloads = lines.stream().skip(1).allMatch(setting -> setting.endsWith("auto"));
-        return Optional.of(new InstalledGo(lines.get(0), downloads ? OLDEST : NEWEST_NEEDED));
+        Output answer = programs.capture(
+                Invocation.of(command, "env", "GOVERSION").in(Path.of("/")).atMost(TIMEOUT));
+        return answer.ok() && answer.out().startsWith("go") ? Optional.of(answer.out()) : Optional.empty();
     }
 
-    private record InstalledGo(String version, String needed) {
-        boolean newEnough() {
-            return Arrays.compare(numbers(version), numbers(needed)) >= 0;
-        }
+    private static boolean newEnough(String version) {
+        return Arrays.compare(numbers(version), numbers(OLDEST)) >= 0;
+    }
 
-        private static int[] numbers(String version) {
-            Matcher matcher = VERSION.matcher(version);
-            return matcher.find()
-                    ? IntStream.rangeClosed(1, 3)
-                            .map(part -> matcher.group(part) == null ? 0 : Integer.parseInt(matcher.group(part)))
-                            .toArray()
-                    : new int[0];
-        }
+    private static int[] numbers(String version) {
+        Matcher matcher = VERSION.matcher(version);
+        return matcher.find()
+                ? new int[] {Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2))}
+                : new int[0];
     }
 }

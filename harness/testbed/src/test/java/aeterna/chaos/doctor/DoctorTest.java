@@ -8,7 +8,6 @@ import aeterna.chaos.doctor.Diagnosis.State;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.Recipes;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
@@ -32,7 +31,7 @@ class DoctorTest {
     private Path root;
 
     private final FakePrograms programs =
-            new FakePrograms().installed("mvn", "go", "docker", "dockerd", "debootstrap", "apt-get", "python3");
+            new FakePrograms().installed("go", "docker", "dockerd", "debootstrap", "apt-get", "python3");
     private final Map<String, String> environment = new HashMap<>();
     private String user = "root";
 
@@ -45,8 +44,7 @@ class DoctorTest {
         write("proc/sys/fs/inotify/max_user_instances", "8192\n");
         write("proc/sys/fs/inotify/max_user_watches", "1048576\n");
         write("proc/meminfo", "MemTotal: 24684084 kB\nMemAvailable:   20228064 kB\n");
-        programs.prints("mvn", "Apache Maven 3.8.7 (x)");
-        programs.prints("go env GOVERSION", "go1.26.8");
+        programs.prints("go env GOVERSION", "go1.27.5");
         programs.prints("docker version --format {{.Client", "28.2.2");
         programs.prints("docker version --format {{.Server", "20.10.24");
         programs.prints("docker info", root.toString());
@@ -65,11 +63,10 @@ class DoctorTest {
 
     @Test
     void whatIsMissingIsInstalledInOneGoAndBeforeWhatNeedsIt() {
-        programs.removed("mvn", "docker", "debootstrap", "go");
+        programs.removed("docker", "debootstrap", "go");
         assertThat(fixes())
                 .containsExactly(
                         new AutoFix.Packages(List.of(
-                                "maven",
                                 "golang-go",
                                 "docker.io",
                                 "containerd",
@@ -164,16 +161,9 @@ class DoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "go1.24.0, auto, OK",
-        "go1.23.9, auto, MISSING",
-        "go1.25.5, local, MISSING",
-        "go1.26.5, path, MISSING",
-        "go1.26.6, local, OK",
-        "go1.27rc1, local, OK"
-    })
-    void aGoThatMayNotDownloadToolchainsMustCompileEveryModule(String version, String setting, State state) {
-        programs.prints("go env GOVERSION", version + "\n" + setting);
+    @CsvSource({"go1.9.7, MISSING", "go1.26.8, MISSING", "go1.27.0, OK", "go1.28rc1, OK"})
+    void goMustBeNewEnough(String version, State state) {
+        programs.prints("go env GOVERSION", version);
         assertThat(state("Go")).isEqualTo(state);
     }
 
@@ -186,7 +176,7 @@ class DoctorTest {
                         .filter(line -> line.startsWith("go "))
                         .forEach(line -> needed.add(Runtime.Version.parse(line.substring(3) + ".1")));
             }
-            assertThat(needed.last()).hasToString(GoToolchain.NEWEST_NEEDED + ".1");
+            assertThat(needed.last()).hasToString(GoToolchain.OLDEST + ".0.1");
         }
     }
 
@@ -195,15 +185,6 @@ class DoctorTest {
         programs.prints("go env GOVERSION", "go1.19.8");
         assertThat(state("Go")).isEqualTo(State.MISSING);
         assertThat(fixes()).containsExactly(new AutoFix.Toolchain());
-    }
-
-    @Test
-    void aMavenThatIsTooBusyToAnswerKeepsNobodyFromLookingOn() {
-        programs.when("mvn", invocation -> {
-            throw new Problem("it has not ended within 15 s", "Run it by hand.");
-        });
-        assertThat(state("Maven")).isEqualTo(State.WARNING);
-        assertThat(state("Go")).isEqualTo(State.OK);
     }
 
     @Test

@@ -29,7 +29,7 @@ class GoCompilerTest {
 
     @BeforeEach
     void go() {
-        programs.prints("go env GOVERSION", "go1.26.8");
+        programs.prints("go env GOVERSION", "go1.27.5");
         programs.prints("go list", "");
         programs.when("go build", GoCompilerTest::made);
     }

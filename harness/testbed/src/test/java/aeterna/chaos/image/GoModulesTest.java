@@ -18,8 +18,8 @@ class GoModulesTest {
     private static final Path IMAGES = Path.of("images");
 
     /**
-     * Kubernetes is built with what its release is built with, its etcd too, and kind with what upstream builds it with; netops also by an
-     * older Go, as every testbed needs it.
+     * Kubernetes is built with what its release is built with, its etcd too, and kind with what upstream builds it with. netops is
+     * built alone, as every testbed needs it.
      */
     private static final Set<Path> APART = Set.of(
             IMAGES.resolve("offline/node/kubernetes"),

@@ -56,7 +56,7 @@ class ImagesTest {
         programs.when("docker import", invocation -> remember(last(invocation)));
         programs.when("docker build", invocation -> remember(after(invocation, "--tag")));
         programs.when("docker pull", invocation -> remember(last(invocation)));
-        programs.prints("go env GOVERSION", "go1.26.8");
+        programs.prints("go env GOVERSION", "go1.27.5");
         programs.prints("go env GOCACHE", temporary.resolve("gocache").toString());
         programs.prints(
                 "go list",
@@ -484,7 +484,7 @@ class ImagesTest {
     }
 
     private static String last(Invocation invocation) {
-        return invocation.command().get(invocation.command().size() - 1);
+        return invocation.command().getLast();
     }
 
     private static String destination(Invocation invocation) {

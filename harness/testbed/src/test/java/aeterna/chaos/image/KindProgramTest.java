@@ -21,7 +21,7 @@ class KindProgramTest {
 
     @BeforeEach
     void machine() {
-        programs.prints("go env GOVERSION", "go1.26.8");
+        programs.prints("go env GOVERSION", "go1.27.5");
         kind = new KindProgram(programs, Map.of("HOME", state.toString()));
     }
 

@@ -19,7 +19,7 @@ class PlatformTest {
 
     @Test
     void eachEngineGetsItsOwnProgramsFromOneCache() {
-        programs.prints("go env GOVERSION", "go1.26.8").when("go build", GoCompilerTest::made);
+        programs.prints("go env GOVERSION", "go1.27.5").when("go build", GoCompilerTest::made);
         var host = GoCompiler.forHost(programs, Map.of("HOME", home.toString()));
         var builder = new Builder(host, folder -> new DiskSpace.HostDisk("disk", 1L << 40), false);
         var recipes = Recipes.read(Path.of("images"));
