@@ -31,19 +31,20 @@
         <checkout>${maven.multiModuleProjectDirectory}</checkout>
         <!-- JaCoCo sets it in -Pcoverage. -->
         <argLine/>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Reproducible jar: the date of the sources' first release, not of the build. -->
         <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
         <fabric8.version>8.0.0</fabric8.version>
         <testcontainers.version>2.0.5</testcontainers.version>
-        <!-- What fabric8 8.0.0 was built with; docker-java would otherwise drag the annotations back. -->
-        <jackson3.version>3.2.3</jackson3.version>
-        <jackson.annotations.version>2.22</jackson.annotations.version>
-        <okhttp.version>5.5.0</okhttp.version>
+        <jackson3.version>3.3.1</jackson3.version>
+        <!-- docker-java would otherwise bring older annotations than Jackson 3 needs. -->
+        <jackson.annotations.version>2.23</jackson.annotations.version>
+        <okhttp.version>5.5.1</okhttp.version>
+        <!-- The extension runs on the JUnit of its user's project, which may be 5 or 6. -->
         <junit.version>5.14.5</junit.version>
-        <errorprone.version>2.42.0</errorprone.version>
+        <errorprone.version>2.54.0</errorprone.version>
         <slf4j.version>2.0.20</slf4j.version>
 
         <!-- The testbed that -Pchaos and -Ptestbed use; ./chaos sets the same ones by flags. -->
@@ -135,7 +136,7 @@
             <dependency>
                 <groupId>org.mongodb</groupId>
                 <artifactId>mongodb-driver-sync</artifactId>
-                <version>5.15.0</version>
+                <version>5.17.0</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.kafka</groupId>
@@ -145,7 +146,7 @@
             <dependency>
                 <groupId>com.rabbitmq</groupId>
                 <artifactId>amqp-client</artifactId>
-                <version>5.38.0</version>
+                <version>5.39.0</version>
             </dependency>
             <dependency>
                 <groupId>io.swagger.parser.v3</groupId>
@@ -171,7 +172,7 @@
             <dependency>
                 <groupId>org.awaitility</groupId>
                 <artifactId>awaitility</artifactId>
-                <version>4.4.0</version>
+                <version>4.4.1</version>
             </dependency>
             <!-- Keeps line numbers for error messages. -->
             <dependency>
@@ -187,7 +188,7 @@
             <dependency>
                 <groupId>io.qameta.allure</groupId>
                 <artifactId>allure-java-commons</artifactId>
-                <version>2.34.0</version>
+                <version>2.35.5</version>
             </dependency>
             <!-- The chart library that each HTML report embeds. -->
             <dependency>
@@ -198,12 +199,12 @@
             <dependency>
                 <groupId>commons-codec</groupId>
                 <artifactId>commons-codec</artifactId>
-                <version>1.19.0</version>
+                <version>1.23.0</version>
             </dependency>
             <dependency>
                 <groupId>commons-io</groupId>
                 <artifactId>commons-io</artifactId>
-                <version>2.20.0</version>
+                <version>2.22.0</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.commons</groupId>
@@ -213,7 +214,7 @@
             <dependency>
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-lang3</artifactId>
-                <version>3.18.0</version>
+                <version>3.22.0</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.commons</groupId>
@@ -238,12 +239,12 @@
             <dependency>
                 <groupId>org.apache.commons</groupId>
                 <artifactId>commons-statistics-distribution</artifactId>
-                <version>1.2</version>
+                <version>1.3</version>
             </dependency>
             <dependency>
                 <groupId>io.micrometer</groupId>
                 <artifactId>micrometer-registry-prometheus</artifactId>
-                <version>1.18.0</version>
+                <version>1.18.1</version>
             </dependency>
             <dependency>
                 <groupId>org.apiguardian</groupId>
@@ -264,7 +265,7 @@
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit</artifactId>
-                <version>1.5.0</version>
+                <version>1.5.1</version>
             </dependency>
         </dependencies>
     </dependencyManagement>
@@ -292,7 +293,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.3</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <goals>
@@ -301,10 +302,10 @@
                         <configuration>
                             <rules>
                                 <requireMavenVersion>
-                                    <version>3.8.6</version>
+                                    <version>3.10.0</version>
                                 </requireMavenVersion>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                             </rules>
                         </configuration>
@@ -314,7 +315,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
-                <version>3.15.0</version>
+                <version>3.16.0</version>
                 <configuration>
                     <parameters>true</parameters>
                     <showWarnings>true</showWarnings>
@@ -328,7 +329,7 @@
             <plugin>
                 <groupId>com.diffplug.spotless</groupId>
                 <artifactId>spotless-maven-plugin</artifactId>
-                <version>3.10.4</version>
+                <version>3.12.0</version>
                 <inherited>false</inherited>
                 <configuration>
                     <java>
@@ -339,7 +340,7 @@
                             <include>examples/*/src/**/*.java</include>
                         </includes>
                         <palantirJavaFormat>
-                            <version>2.90.0</version>
+                            <version>2.103.0</version>
                         </palantirJavaFormat>
                         <removeUnusedImports/>
                     </java>
@@ -348,17 +349,17 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-resources-plugin</artifactId>
-                <version>3.4.0</version>
+                <version>3.5.0</version>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>
-                <version>3.4.2</version>
+                <version>3.5.1</version>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
-                <version>3.10.0</version>
+                <version>3.11.0</version>
                 <executions>
                     <execution>
                         <id>used-libraries-are-declared</id>
@@ -397,7 +398,7 @@
                 <!-- The published POM contains only the dependencies. -->
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
-                <version>1.7.3</version>
+                <version>1.10.2</version>
                 <configuration>
                     <outputDirectory>${project.build.directory}</outputDirectory>
                     <flattenedPomFilename>published-pom.xml</flattenedPomFilename>
@@ -414,7 +415,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-source-plugin</artifactId>
-                <version>3.3.1</version>
+                <version>3.5.0</version>
                 <executions>
                     <execution>
                         <goals>
@@ -426,7 +427,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.5.6</version>
+                <version>3.7.0</version>
                 <configuration>
                     <skipTests>${chaos.skipUnitTests}</skipTests>
                     <!-- As in ./chaos, the locale does not change numbers or case conversion. -->
@@ -449,7 +450,7 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.5.6</version>
+                <version>3.7.0</version>
                 <configuration>
                     <!-- Only src/test runs tests on a testbed. -->
                     <skip>true</skip>
@@ -471,7 +472,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What CI adds: the large tests and the Java linters. The linters use javac's internals, and need JDK 17 to 25. -->
+            <!-- What CI adds: the large tests and the Java linters. The linters use javac's internals, and may fail on a JDK after 25. -->
             <id>thorough</id>
             <properties>
                 <tests.onRequest/>
@@ -485,7 +486,9 @@
                             <compilerArgs combine.children="append">
                                 <arg>-XDcompilePolicy=simple</arg>
                                 <arg>--should-stop=ifError=FLOW</arg>
-                                <arg>-Xplugin:ErrorProne</arg>
+                                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                <!-- These three checks are matters of style. -->
+                                <arg>-Xplugin:ErrorProne -Xep:BoxingComparator:OFF -Xep:InlineFormatString:OFF -Xep:MixedMutabilityReturnType:OFF</arg>
                             </compilerArgs>
                             <annotationProcessorPaths>
                                 <path>
@@ -516,7 +519,7 @@
             <!-- Warnings fail the build on the JDK that is the language level; newer ones warn of things it cannot avoid. -->
             <id>warnings-are-errors</id>
             <activation>
-                <jdk>[17,18)</jdk>
+                <jdk>[25,26)</jdk>
             </activation>
             <build>
                 <plugins>

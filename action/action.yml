@@ -50,7 +50,7 @@ inputs:
     default: "false"
   java-version:
     description: The JDK to set up. Empty to use the runner's.
-    default: "17"
+    default: "25"
   retention-days:
     description: How long to keep the artifact.
     default: "30"

@@ -18,7 +18,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
+      - uses: actions/setup-python@v6
       - uses: actions/setup-go@v6
         with:
           go-version-file: images/api/go.mod

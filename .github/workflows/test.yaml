@@ -16,17 +16,14 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ["17", "25"]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: "25"
           cache: maven
+      - uses: actions/setup-python@v6
       - uses: actions/setup-go@v6
         with:
           go-version-file: images/api/go.mod

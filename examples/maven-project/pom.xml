@@ -7,7 +7,7 @@
     <version>1.0-SNAPSHOT</version>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- One run tests one stack: Aeterna's, unless -Dchaos.stack is set. The other stack's scenarios are excluded. -->
         <other.scenarios>**/WebsiteIT.java</other.scenarios>
@@ -28,18 +28,18 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
-                <version>3.15.0</version>
+                <version>3.16.0</version>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.5.6</version>
+                <version>3.7.0</version>
             </plugin>
             <plugin>
                 <!-- Runs the classes named *IT. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
-                <version>3.5.6</version>
+                <version>3.7.0</version>
                 <configuration>
                     <!-- The optimizing compiler would take CPU from the testbed. -->
                     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>

@@ -1,4 +1,4 @@
-ARG JRE=eclipse-temurin:17-jre
+ARG JRE=eclipse-temurin:25-jre
 FROM ${JRE}
 COPY target/notes-1.jar /notes.jar
 USER 65534

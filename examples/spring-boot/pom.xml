@@ -10,6 +10,10 @@
     <artifactId>notes</artifactId>
     <version>1</version>
 
+    <properties>
+        <java.version>25</java.version>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>org.springframework.boot</groupId>

@@ -166,7 +166,7 @@
                 <!-- Javadoc for the public API of all modules. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-javadoc-plugin</artifactId>
-                <version>3.11.2</version>
+                <version>3.12.0</version>
                 <configuration>
                     <doctitle>aeterna-chaos ${project.version}</doctitle>
                     <bottom>Members annotated with @API(status = INTERNAL) are not part of the public API.</bottom>

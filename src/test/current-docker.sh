@@ -1,6 +1,6 @@
 #!/bin/bash
 # Runs the harness in a container that resembles a GitHub runner or a developer's machine: a new clone, a user who is not root, JDK 25,
-# Maven 3.9, Helm 4, and the newest Docker that Debian has, on cgroup v2. That Docker has the defaults of Docker 29: the containerd image
+# this host's Maven, Helm 4, and the newest Docker that Debian has, on cgroup v2. That Docker has the defaults of Docker 29: the containerd image
 # store, BuildKit, API 1.44 or later, and a soft limit of 1,024 open files. Needs micromamba, and the whole machine.
 #
 #   src/test/current-docker.sh [COMMAND…]
@@ -33,9 +33,11 @@ listed=$(./chaos images --image-source offline --list "${needed[@]}")
 image() { awk -v name="$1" '$1 == name { print $3 }' <<<"$listed"; }
 trap finish EXIT
 
-micromamba create --yes --quiet --prefix "$context/conda" --channel conda-forge --override-channels --no-deps maven=3.9 kubernetes-helm=4
+micromamba create --yes --quiet --prefix "$context/conda" --channel conda-forge --override-channels --no-deps kubernetes-helm=4
 mkdir "$context/tools" "$context/certificates"
-mv "$context"/conda/{bin,opt} "$context/tools/"
+mv "$context/conda/bin" "$context/tools/"
+cp -RL "$(dirname "$(readlink -f "$(command -v mvn)")")/.." "$context/tools/maven"
+ln -s ../maven/bin/mvn "$context/tools/bin/"
 rm -r "$context/conda"
 [ ! -d /usr/local/share/ca-certificates ] || cp -RL /usr/local/share/ca-certificates/. "$context/certificates"
 cp src/test/current-docker/Dockerfile images/offline/node/runc-without-sys-resource src/test/cgroups/{as-version-2,no-controllers/runc} \

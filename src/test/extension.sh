@@ -53,7 +53,7 @@ crash() {
 # Any command builds target/launch.
 ./chaos list faults >/dev/null
 tools=${JAVA_HOME:+$JAVA_HOME/bin/}
-"${tools}javac" -proc:none --release 17 -d "$work/classes" -cp "target/launch/chaos.jar:$(cat target/launch/classpath)" $example/src/main/java/org/example/*.java
+"${tools}javac" -proc:none --release 25 -d "$work/classes" -cp "target/launch/chaos.jar:$(cat target/launch/classpath)" $example/src/main/java/org/example/*.java
 "${tools}jar" --create --file "$jar" -C "$work/classes" . -C $example/src/main/resources .
 
 for _ in 1 2; do

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Implements `./chaos test`. The launcher sources this file and defines the other functions that it calls.
-home=${home:?}
+home=${home:?} maven=${maven:-}
 
 # Lists every file of the project, NUL-separated. Falls back to find in a checkout without git.
 project_files() {
@@ -45,12 +45,9 @@ require_browser() {
 
 # The resident Barman of the stack, and the tests of the action: format, lint, types and tests. The tools are installed into target/.
 test_python() {
-  local usable='import sys, ensurepip; sys.exit(sys.version_info < (3, 11))'
-  if ! python3 -c "$usable" 2>/dev/null && may_install; then
-    apt_install python3-venv
-  fi
+  local usable='import sys, ensurepip; sys.exit(sys.version_info < (3, 15))'
   if ! python3 -c "$usable" 2>/dev/null; then
-    say "NOT CHECKED: Python code, because Python 3.11 or later with venv is not installed (on Debian: apt-get install python3-venv)"
+    say "NOT CHECKED: Python code, because python3 is not Python 3.15 or later with venv"
     return
   fi
   (
@@ -67,9 +64,9 @@ test_python() {
   )
 }
 
-# The action and the workflows. This release of actionlint still builds with the Go of Debian 12; it is installed into target/.
+# The action and the workflows. actionlint is installed into target/.
 test_workflows() {
-  local version=v1.7.7
+  local version=v1.7.12
   local -x GOBIN=$home/target/actionlint-$version
   if [ ! -x "$GOBIN/actionlint" ]; then
     if ! command -v go >/dev/null && may_install; then
@@ -113,7 +110,7 @@ test_project() {
   set +m
   renice -n 10 -g "$other_checks" >/dev/null 2>&1 || true
   trap 'kill -- "-$other_checks" 2>/dev/null || true' EXIT
-  (cd "$home" && mvn -B --threads 2 verify "$@")
+  (cd "$home" && "$maven" -B --threads 2 verify "$@")
   wait "$other_checks" || code=$?
   trap - EXIT
   cat "$log"

@@ -49,6 +49,6 @@ held() {
 held mvn -B -q verify
 "$chaos" run --stack stack.yaml --topology "$topology" --image-source offline
 same_testbed chaos
-sed -i.old 's|<version>3\.5\.[0-9]*<|<version>4.2.0<|' pom.xml
+sed -i.old 's|<version>3\.5\.[0-9]*<|<version>4.2.1<|' pom.xml
 held mvn -B -q clean verify
 held gradle --no-daemon --console=plain test chaosTest

@@ -33,7 +33,7 @@ free_memory() { awk '$1 == "MemAvailable:" { print int($2 / 1024) }' /proc/memin
 stage "current Docker: the machine"
 id
 [ "$(id -u)" != 0 ] || fail "the user is root"
-version 'Apache Maven 3\.9\..*Java version: 25' mvn -B -version
+version 'Apache Maven 3\.10\..*Java version: 25' mvn -B -version
 version '^javac 25' javac -version
 version '^v4\.' helm version --short
 version '^Docker (2[89]|[3-9][0-9])\..* cgroup v2$' docker info --format 'Docker {{.ServerVersion}} on cgroup v{{.CgroupVersion}}'

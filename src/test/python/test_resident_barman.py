@@ -31,7 +31,7 @@ SLEEPS = "print(os.getpid(), flush=True); [time.sleep(0.1) for _ in range(6000)]
 def is_running(pid: int) -> bool:
     try:
         return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] != "Z"
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return False
 
 

@@ -44,7 +44,7 @@ class LauncherTest {
     @BeforeAll
     static void project() throws IOException {
         checkout = made("My Projects é/it's \"here\"");
-        program("mvn", "echo Apache Maven 3.9.9");
+        program("mvn", "echo Apache Maven 3.10.3");
     }
 
     private static Path made(String name) throws IOException {
@@ -197,7 +197,21 @@ class LauncherTest {
         run(blank, "doctor");
         assertThat(calls).doesNotExist();
         run(blank, "doctor", "--install");
-        assertThat(calls).content().contains("--no-remove default-jdk-headless");
+        assertThat(calls).content().contains("--no-remove openjdk-25-jdk-headless");
+    }
+
+    @Test
+    void theWrapperReplacesAnOldMavenUnlessNothingMayBeInstalled() throws Exception {
+        var project = made("old maven");
+        Files.delete(project.resolve("target/launch/classpath"));
+        program("../old maven/mvnw", "echo the wrapper ran; exit 1");
+        program("../maven-3.9/mvn", "echo Apache Maven 3.9.16");
+        var old = Map.of("PATH", folder.resolve("maven-3.9") + ":" + System.getenv("PATH"));
+
+        assertThat(run(project, old, "list", "--no-install"))
+                .contains("Maven 3.10 or newer is not on the PATH, only 3.9.16")
+                .doesNotContain("the wrapper ran");
+        assertThat(run(project, old, "list")).contains("the wrapper ran");
     }
 
     @Test
@@ -254,7 +268,7 @@ class LauncherTest {
 
         program("../old/bin/java", "echo 'openjdk version \"1.8.0_402\"' >&2");
         assertThat(run(bin, Map.of("JAVA_HOME", folder.resolve("old").toString()), "list"))
-                .contains("the Java runtime in JAVA_HOME is version 8, and 17 or newer is needed");
+                .contains("the Java runtime in JAVA_HOME is version 8, and 25 or newer is needed");
     }
 
     /** A folder with the tools that the launcher needs, and no Java. */

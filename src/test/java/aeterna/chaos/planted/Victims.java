@@ -82,7 +82,7 @@ final class Victims {
                 pod(testbed, "worker"),
                 keeper,
                 targets.nodeOf(keeper),
-                targets.zone(zones.get(zones.size() - 1)),
+                targets.zone(zones.getLast()),
                 targets.zone(zones.get(0)),
                 "main",
                 "/data",

@@ -165,12 +165,11 @@ class ExitCodesPageTest {
                 usual.fault(),
                 usual.hold(),
                 usual.promises());
-        var reason =
-                switch (verdict) {
-                    case HELD -> Reason.NONE;
-                    case BROKEN -> Reason.VIOLATED;
-                    case VOID -> Reason.NOT_APPLICABLE;
-                };
+        var reason = switch (verdict) {
+            case HELD -> Reason.NONE;
+            case BROKEN -> Reason.VIOLATED;
+            case VOID -> Reason.NOT_APPLICABLE;
+        };
         return new History(List.of(began, new Entry.Judged(usual.at() + 1, verdict, "recorded", reason)));
     }
 }

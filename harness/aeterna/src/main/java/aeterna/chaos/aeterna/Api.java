@@ -151,7 +151,7 @@ public final class Api extends ReplicatedComponent
     @Override
     @API(status = INTERNAL)
     public void settle(Profile profile) {
-        var unused = storesMemories();
+        var _ = storesMemories();
     }
 
     private Optional<AeternaRelease> release() {

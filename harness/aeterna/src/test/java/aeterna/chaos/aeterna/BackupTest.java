@@ -176,7 +176,7 @@ class BackupTest {
                 .containsEntry("restore.name", "aeterna-postgres-restored");
         cluster.exec = command -> "1|run-1\n2|run-2\n";
         assertThat(database.kept("run-")).isEqualTo(Map.of("run-1", 1, "run-2", 2));
-        assertThat(cluster.acts.get(cluster.acts.size() - 1))
+        assertThat(cluster.acts.getLast())
                 .startsWith("exec aeterna-postgres-restored-1 psql")
                 .contains("starts_with(key, 'run-')");
 

@@ -20,6 +20,6 @@ record Adjustment(Function<Configuration, List<Option>> options) {
     /** The configuration with the largest change; unchanged if there is none. */
     Configuration strongest(Configuration now) {
         var all = options.apply(now);
-        return all.isEmpty() ? now : all.get(all.size() - 1).changed();
+        return all.isEmpty() ? now : all.getLast().changed();
     }
 }

@@ -51,7 +51,7 @@ public record Suggestion(String object, FailureMode failureMode, Floor now, List
                     .findFirst()
                     .map(some -> mildest(now, some))
                     .orElse(List.of());
-            var then = found.isEmpty() ? now : found.get(found.size() - 1).changed();
+            var then = found.isEmpty() ? now : found.getLast().changed();
             return Optional.of(new Suggestion(
                     KubeObjects.id(object),
                     failureMode,

@@ -54,7 +54,7 @@ public final class ManifestValues {
                 return Content.UNKNOWN;
             }
         }
-        var last = path.isEmpty() ? "" : path.get(path.size() - 1);
+        var last = path.isEmpty() ? "" : path.getLast();
         if (last.equals("path") && path.contains("httpGet")) {
             return Content.UNKNOWN;
         }
@@ -90,12 +90,12 @@ public final class ManifestValues {
     }
 
     private static boolean isName(List<String> path) {
-        var last = path.get(path.size() - 1);
+        var last = path.getLast();
         return last.equals("image") || path.contains("labels") || (NAMES.contains(last) && !path.contains("env"));
     }
 
     private static void add(SecretMask mask, Yaml object, Content content, List<String> path, String text) {
-        var last = path.get(path.size() - 1);
+        var last = path.getLast();
         var key =
                 (last.equals("value") && path.size() > 1 ? path.get(path.size() - 2) : last).replaceAll("[\\[\\]]", "");
         var isSecret = KubeObjects.kind(object).equals("Secret");

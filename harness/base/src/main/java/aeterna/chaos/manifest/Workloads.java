@@ -68,13 +68,12 @@ final class Workloads {
         var kind = KubeObjects.kind(object);
         var labels = new TreeMap<>(
                 template.map(there -> there.textsAt("metadata", "labels")).orElse(Map.of()));
-        var setLater =
-                switch (kind) {
-                    case "StatefulSet" -> PodTemplates.IDENTITY_LABELS;
-                    case "Job", "CronJob" -> List.of("job-name", "batch.kubernetes.io/job-name");
-                    case "Rollout" -> List.of("rollouts-pod-template-hash");
-                    default -> List.<String>of();
-                };
+        var setLater = switch (kind) {
+            case "StatefulSet" -> PodTemplates.IDENTITY_LABELS;
+            case "Job", "CronJob" -> List.of("job-name", "batch.kubernetes.io/job-name");
+            case "Rollout" -> List.of("rollouts-pod-template-hash");
+            default -> List.<String>of();
+        };
         setLater.forEach(
                 key -> labels.putIfAbsent(key, kind.equals("Job") ? KubeObjects.displayName(object) : Selector.ANY));
         PodController.labelsSetLater(object).forEach(key -> labels.put(key, Selector.ANY));

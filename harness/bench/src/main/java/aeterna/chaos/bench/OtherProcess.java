@@ -76,7 +76,7 @@ public final class OtherProcess implements AutoCloseable {
             Runtime.getRuntime().halt(1);
             return;
         }
-        var unused = parent.get().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+        var _ = parent.get().onExit().thenRun(() -> Runtime.getRuntime().halt(1));
     }
 
     private void run(Programs programs, Invocation invocation) {

@@ -133,7 +133,7 @@ public record ProbeBench(Programs programs, Clock clock, Progress progress, Prin
             var lanes = new ExecutorCompletionService<Void>(threads);
             for (int server = 0; server < SERVERS; server++) {
                 int number = server;
-                var unused = lanes.submit(() -> {
+                var _ = lanes.submit(() -> {
                     try (var lane = new Trials(
                             number, ports.get(number + 1), ports.get(0), time, new Random(random.nextLong()))) {
                         for (var part = left.poll(); part != null; part = left.poll()) {

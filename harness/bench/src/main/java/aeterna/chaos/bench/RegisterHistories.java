@@ -64,7 +64,7 @@ public final class RegisterHistories {
         var function =
                 List.of(KeyFunction.READ, KeyFunction.WRITE, KeyFunction.CAS).get(random.nextInt(3));
         var defect = random.nextDouble() < defects;
-        var found = defect ? recent() : values.get(values.size() - 1);
+        var found = defect ? recent() : values.getLast();
         var expected = function == KeyFunction.CAS ? recent() : 0;
         var value = function == KeyFunction.READ ? found : range == 0 ? ++unique : random.nextInt(range) + 1;
         var matches = function != KeyFunction.CAS || expected == found;

@@ -77,7 +77,7 @@ public final class Trials implements AutoCloseable {
     /** One downtime, as each client measured it. */
     List<Measured> measure(BenchPart part) throws InterruptedException {
         var downtime = part.nominal().plus(jitter());
-        var unused = order(OutageServers.FORGET);
+        var _ = order(OutageServers.FORGET);
         try (var recording = histories.begin(began(time, part.toString()))) {
             var clients = new ConcurrentHashMap<String, Client>();
             var unsettled = new AtomicLong(time.nanos());

@@ -24,7 +24,7 @@ final class UpFigures {
             lines.add(line("", "median", "least", "most"));
             ways.values().iterator().next().values.forEach((what, all) -> {
                 var sorted = all.stream().sorted().toList();
-                lines.add(line(what, text(median(all)), text(sorted.get(0)), text(sorted.get(sorted.size() - 1))));
+                lines.add(line(what, text(median(all)), text(sorted.get(0)), text(sorted.getLast())));
             });
             return lines;
         }

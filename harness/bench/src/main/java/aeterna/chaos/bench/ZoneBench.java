@@ -102,12 +102,11 @@ public record ZoneBench(Testbed testbed, Journal journal, Timekeeper time, Strin
     private Map<String, Object> row(int round, ZoneAct act, SortedSet<String> zone) throws InterruptedException {
         var before = nodes();
         var keepers = uids();
-        var undo =
-                switch (act) {
-                    case FREEZE -> new Undo.Thaw(zone);
-                    case ISOLATE -> new Undo.Reconnect(zone);
-                    case POWER_OFF -> new Undo.PowerOn(zone);
-                };
+        var undo = switch (act) {
+            case FREEZE -> new Undo.Thaw(zone);
+            case ISOLATE -> new Undo.Reconnect(zone);
+            case POWER_OFF -> new Undo.PowerOn(zone);
+        };
         journal.announce(testbed.name(), act + " " + zone, List.of(undo));
         var row = new LinkedHashMap<String, Object>();
         row.put("round", round);
@@ -116,12 +115,11 @@ public record ZoneBench(Testbed testbed, Journal journal, Timekeeper time, Strin
         long healed;
         try {
             var began = time.nanos();
-            var skew =
-                    switch (act) {
-                        case FREEZE -> testbed.machines().freeze(zone);
-                        case ISOLATE -> testbed.machines().cutOff(zone);
-                        case POWER_OFF -> testbed.machines().powerOff(zone);
-                    };
+            var skew = switch (act) {
+                case FREEZE -> testbed.machines().freeze(zone);
+                case ISOLATE -> testbed.machines().cutOff(zone);
+                case POWER_OFF -> testbed.machines().powerOff(zone);
+            };
             row.put("skew_ms", skew.toMillis());
             row.put("act_ms", time.since(began).toMillis());
             row.put("landed", broken().equals(zone));

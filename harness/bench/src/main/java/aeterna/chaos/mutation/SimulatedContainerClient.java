@@ -116,11 +116,11 @@ public final class SimulatedContainerClient implements UserProgram {
                 finds++;
                 var copies = findsAnything.test(moment) ? 1 : store.copies(key);
                 var result = store.readable() ? "\"ok\", \"copies\": " + copies : "\"fail\"";
-                var unused = store.send(key, moment)
+                var _ = store.send(key, moment)
                         .thenAccept(answer ->
                                 print(key, start, answer.outcome() == Op.Outcome.OK ? result : "\"fail\"", moment));
             } else {
-                var unused = store.send(key, moment).thenAccept(answer -> {
+                var _ = store.send(key, moment).thenAccept(answer -> {
                     var result = "\"" + answer.outcome().name().toLowerCase(Locale.ROOT) + "\"";
                     print(key, start, result, moment);
                 });

@@ -185,38 +185,41 @@ final class WorldExperiment {
     }
 
     private void declare(Trait trait) {
-        if (trait instanceof RecoveryLimit limit) {
-            promises.add(
-                    limit.afterHealing()
-                            ? Promises.servedAfterHealingWithin(seconds(limit.seconds()))
-                            : Promises.servedAgainWithin(seconds(limit.seconds())));
-        } else if (trait instanceof ErrorRateLimit limit) {
-            promises.add(Promises.errorRateAtMost(limit.share()));
-        } else if (trait instanceof RedundancyLimit limit) {
-            promises.add(Promises.redundantAgainWithin(seconds(limit.seconds())));
-        } else if (trait instanceof LossLimit limit) {
-            promises.add(
-                    limit.seconds() == 0
-                            ? Promises.noAcknowledgedWriteLost()
-                            : Promises.lossWindowWithin(seconds(limit.seconds())));
-        } else if (trait instanceof CacheWithLossWindow cache) {
-            var client =
-                    new WorldClient(ClientType.BUILT_IN, true, world.client().rate(), 2, 2, 0.003);
-            var sound = new World(world.seed(), 1, client, world.fault(), List.of(new OnlyThroughService()));
-            workloads.add(client(CACHE, sound, new WorldService(sound, fault, pods, time)));
-            promises.add(Promises.lossWindowWithin(seconds(cache.seconds()), CACHE));
-        } else if (trait instanceof Broker broker) {
-            workloads.add(AckedWrites.to(new WorldQueue(broker, world.first(QueueStall.class), fault))
-                    .every(Duration.ofMillis(100)));
-        } else if (trait instanceof Invariant invariant) {
-            CustomCheck check = () -> new CustomCheck.CheckResult(
-                    invariant.violated() && fault.now() >= 0 ? Verdict.BROKEN : Verdict.HELD, "as simulated");
-            workloads.add(new CheckSchedule(CHECK, check, Duration.ofSeconds(30), Optional.empty()));
-            promises.add(Promises.checkPassesAtEnd(CHECK));
-        } else if (trait instanceof KeyStore keys) {
-            var store = new WorldKeyStore(keys, fault, pods, time);
-            workloads.add(store.workload());
-            promises.add(store.promise());
+        switch (trait) {
+            case RecoveryLimit limit ->
+                promises.add(
+                        limit.afterHealing()
+                                ? Promises.servedAfterHealingWithin(seconds(limit.seconds()))
+                                : Promises.servedAgainWithin(seconds(limit.seconds())));
+            case ErrorRateLimit limit -> promises.add(Promises.errorRateAtMost(limit.share()));
+            case RedundancyLimit limit -> promises.add(Promises.redundantAgainWithin(seconds(limit.seconds())));
+            case LossLimit limit ->
+                promises.add(
+                        limit.seconds() == 0
+                                ? Promises.noAcknowledgedWriteLost()
+                                : Promises.lossWindowWithin(seconds(limit.seconds())));
+            case CacheWithLossWindow cache -> {
+                var client = new WorldClient(
+                        ClientType.BUILT_IN, true, world.client().rate(), 2, 2, 0.003);
+                var sound = new World(world.seed(), 1, client, world.fault(), List.of(new OnlyThroughService()));
+                workloads.add(client(CACHE, sound, new WorldService(sound, fault, pods, time)));
+                promises.add(Promises.lossWindowWithin(seconds(cache.seconds()), CACHE));
+            }
+            case Broker broker ->
+                workloads.add(AckedWrites.to(new WorldQueue(broker, world.first(QueueStall.class), fault))
+                        .every(Duration.ofMillis(100)));
+            case Invariant invariant -> {
+                CustomCheck check = () -> new CustomCheck.CheckResult(
+                        invariant.violated() && fault.now() >= 0 ? Verdict.BROKEN : Verdict.HELD, "as simulated");
+                workloads.add(new CheckSchedule(CHECK, check, Duration.ofSeconds(30), Optional.empty()));
+                promises.add(Promises.checkPassesAtEnd(CHECK));
+            }
+            case KeyStore keys -> {
+                var store = new WorldKeyStore(keys, fault, pods, time);
+                workloads.add(store.workload());
+                promises.add(store.promise());
+            }
+            default -> {}
         }
     }
 }

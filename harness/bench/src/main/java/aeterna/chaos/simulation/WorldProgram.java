@@ -43,7 +43,7 @@ final class WorldProgram extends SimulatedProgram {
                     result.accept(data.readable() && !service.failsAtRandom() ? success : FAIL);
                 } else {
                     var writes = words[0].equals("write");
-                    var unused = service.send(
+                    var _ = service.send(
                                     writes ? Op.Kind.WRITE : Op.Kind.READ,
                                     Op.Connection.REUSED,
                                     writes || finds ? words[1] : "")

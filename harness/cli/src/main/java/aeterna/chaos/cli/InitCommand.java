@@ -172,7 +172,7 @@ final class InitCommand implements Runnable {
     }
 
     private String fromFiles(Path directory, Map<String, RemoteChart> remote) {
-        var last = sources.get(sources.size() - 1);
+        var last = sources.getLast();
         var from = RemoteManifests.isUrl(last)
                 ? directory
                 : Path.of(last).toAbsolutePath().normalize();

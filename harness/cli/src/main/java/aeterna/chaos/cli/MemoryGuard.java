@@ -75,7 +75,7 @@ final class MemoryGuard {
     private void keepReserve() {
         try {
             while (reserve.get() != null) {
-                var unused = cleared.remove(TOUCH_MILLIS);
+                var _ = cleared.remove(TOUCH_MILLIS);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -72,13 +72,12 @@ record DraftAuditErrors(List<DraftTarget> targets, Set<Yaml> checked, String nam
     private Optional<DraftExperiment> showing(PlacedIssue found, Optional<DraftTarget> ofClient, DraftFaults faults) {
         var demonstration = BY_RULE.get(found.about().id());
         var written = ofClient.filter(any -> checked.contains(found.subject()));
-        var target =
-                switch (demonstration.needs()) {
-                    case NONE -> ofClient.or(() -> DraftTarget.withoutClient(found.subject(), namespace));
-                    case CLIENT -> ofClient;
-                    case WRITER -> written;
-                    case WRITER_OF_LEADER -> written.filter(DraftTarget::isLeader);
-                };
+        var target = switch (demonstration.needs()) {
+            case NONE -> ofClient.or(() -> DraftTarget.withoutClient(found.subject(), namespace));
+            case CLIENT -> ofClient;
+            case WRITER -> written;
+            case WRITER_OF_LEADER -> written.filter(DraftTarget::isLeader);
+        };
         return target.map(one -> demonstration.experiment().apply(faults, one))
                 .filter(one -> one.event() != DraftEvent.ROLLOUT || one.target().canRollOut())
                 .map(one -> one.noting(List.of("Expect BROKEN. To see why, run: ./chaos audit --explain "

@@ -89,7 +89,7 @@ public final class ScheduleGenerator {
                 if (tolerance.allows(steps)) {
                     return true;
                 }
-                steps.remove(steps.size() - 1);
+                steps.removeLast();
             }
         }
         return false;

@@ -145,7 +145,7 @@ public final class StretchGenerator {
         var central = best(variants(chosen), variant -> novelty.of(steps, variant) / cost(variant))
                 .orElseThrow();
         add(central);
-        var last = central.get(central.size() - 1);
+        var last = central.getLast();
         // Only after the last injection, so that they cannot keep the writes away that the tactic is after.
         if (central.stream()
                 .allMatch(step -> step.move().nodes() == 0 && !step.move().degrades())) {
@@ -232,7 +232,7 @@ public final class StretchGenerator {
 
     /** The number of the next episode. */
     private int episode() {
-        return steps.isEmpty() ? 1 : steps.get(steps.size() - 1).episode() + 1;
+        return steps.isEmpty() ? 1 : steps.getLast().episode() + 1;
     }
 
     private void add(List<TimedMove> more) {

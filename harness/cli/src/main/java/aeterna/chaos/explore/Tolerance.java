@@ -68,7 +68,7 @@ public record Tolerance(Map<String, Integer> pods, int nodes) {
             var role = step.move().role();
             if (!step.sameTarget() || !latest.containsKey(role)) {
                 victims.add(new ArrayList<>());
-                latest.put(role, victims.get(victims.size() - 1));
+                latest.put(role, victims.getLast());
             }
             latest.get(role).add(step.move());
         }

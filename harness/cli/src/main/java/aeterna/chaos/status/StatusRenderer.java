@@ -247,7 +247,7 @@ public record StatusRenderer(int columns, boolean colours) {
         int all = blocks.stream().mapToInt(List::size).sum();
         var filled = new ArrayList<List<StyledLine>>(List.of(new ArrayList<>()));
         for (var block : blocks) {
-            var last = filled.get(filled.size() - 1);
+            var last = filled.getLast();
             // Start a new column if more than half of the block would exceed the balanced height.
             if (!last.isEmpty() && filled.size() < most && last.size() + block.size() / 2 > (all + most - 1) / most) {
                 last = new ArrayList<>();

@@ -114,7 +114,7 @@ class SafetySearchTest {
         var result = search(1, schedule -> false, steps -> tested(steps, served, checked, unrecovered));
 
         assertThat(result.verdict()).isEqualTo(verdict);
-        stored.remove(stored.size() - 1).write(directory);
+        stored.removeLast().write(directory);
         assertThat(SafetySummary.read(directory)).isEqualTo(result.safety());
         assertThat(stored).allMatch(earlier -> earlier.verdict() == Verdict.VOID);
     }
@@ -175,7 +175,7 @@ class SafetySearchTest {
 
         generator.learn(tested(1, 0, true, false));
 
-        assertThat(generator.next().moves()).containsExactly(planned.get(planned.size() - 1));
+        assertThat(generator.next().moves()).containsExactly(planned.getLast());
         assertThat(generator.next().moves()).contains(KILL);
     }
 

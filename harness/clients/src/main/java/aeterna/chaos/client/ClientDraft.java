@@ -73,7 +73,7 @@ public record ClientDraft(
     /** Marks the last key as a guess, with a comment that says what was assumed. */
     public ClientDraft guessed(String what) {
         var all = new ArrayList<>(settings);
-        var last = all.remove(all.size() - 1);
+        var last = all.removeLast();
         all.add(new DraftKey(
                 last.key(), last.value(), (last.comment().isEmpty() ? "  # guessed: " : last.comment() + "; ") + what));
         return new ClientDraft(protocol, service, List.copyOf(all), obstacle, match);

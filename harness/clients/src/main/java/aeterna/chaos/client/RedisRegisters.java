@@ -42,13 +42,11 @@ public record RedisRegisters(CacheEndpoint endpoint) implements RegisterStore {
             var value = Long.toString(request.value());
             try {
                 var pipeline = new Pipeline(redis);
-                var response =
-                        switch (request.function()) {
-                            case READ, FINAL_READ -> pipeline.get(key);
-                            case WRITE -> request.deletes() ? pipeline.unlink(key) : pipeline.set(key, value);
-                            case CAS ->
-                                pipeline.eval(CAS, List.of(key), List.of(Long.toString(request.expected()), value));
-                        };
+                var response = switch (request.function()) {
+                    case READ, FINAL_READ -> pipeline.get(key);
+                    case WRITE -> request.deletes() ? pipeline.unlink(key) : pipeline.set(key, value);
+                    case CAS -> pipeline.eval(CAS, List.of(key), List.of(Long.toString(request.expected()), value));
+                };
                 pipeline.sync();
 
                 return request.reads() ? RegisterReply.read(number(response.get())) : changed(response.get());

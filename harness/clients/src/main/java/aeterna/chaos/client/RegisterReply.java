@@ -21,12 +21,11 @@ public record RegisterReply(KeyOutcome outcome, long value, String error) {
 
     /** The result of a write, or of any request that failed. */
     public static RegisterReply of(Reply reply) {
-        var outcome =
-                switch (reply.outcome()) {
-                    case OK -> KeyOutcome.OK;
-                    case FAIL -> KeyOutcome.FAIL;
-                    default -> KeyOutcome.UNKNOWN;
-                };
+        var outcome = switch (reply.outcome()) {
+            case OK -> KeyOutcome.OK;
+            case FAIL -> KeyOutcome.FAIL;
+            default -> KeyOutcome.UNKNOWN;
+        };
         return new RegisterReply(outcome, 0, reply.error());
     }
 

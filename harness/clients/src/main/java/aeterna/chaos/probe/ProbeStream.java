@@ -287,7 +287,7 @@ final class ProbeStream implements Workload.Running {
             if (missing) {
                 lose("had not delivered all results by the end of the run");
             }
-            var unused = ask("end", number);
+            var _ = ask("end", number);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

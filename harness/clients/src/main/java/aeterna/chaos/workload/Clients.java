@@ -436,14 +436,13 @@ public final class Clients implements Workload {
         return new Connector() {
             @Override
             public CompletionStage<Answer> send(String key, Duration deadline) {
-                var reply =
-                        switch (operation) {
-                            case WRITE -> clientSession.write(key, deadline);
-                            case UNCHECKED_WRITE ->
-                                clientSession.writeUnchecked(key, deadline).ofRead();
-                            case READ_KEY -> clientSession.readKey(key, deadline);
-                            case READ -> clientSession.read(deadline);
-                        };
+                var reply = switch (operation) {
+                    case WRITE -> clientSession.write(key, deadline);
+                    case UNCHECKED_WRITE ->
+                        clientSession.writeUnchecked(key, deadline).ofRead();
+                    case READ_KEY -> clientSession.readKey(key, deadline);
+                    case READ -> clientSession.read(deadline);
+                };
                 return clientSession.deliver(reply).thenApply(Clients::answer);
             }
 

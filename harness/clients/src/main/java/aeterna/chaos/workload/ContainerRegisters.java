@@ -72,15 +72,14 @@ final class ContainerRegisters extends RegisterClient {
         }
 
         private static CompletableFuture<RegisterReply> ask(ClientProcess process, RegisterRequest request) {
-            var line =
-                    switch (request.function()) {
-                        case READ, FINAL_READ -> process.ask(ClientProcess.GET, request.key());
-                        case WRITE ->
-                            request.deletes()
-                                    ? process.ask(ClientProcess.DELETE, request.key())
-                                    : process.ask(ClientProcess.SET, request.key(), request.value());
-                        case CAS -> process.ask(ClientProcess.CAS, request.key(), request.expected(), request.value());
-                    };
+            var line = switch (request.function()) {
+                case READ, FINAL_READ -> process.ask(ClientProcess.GET, request.key());
+                case WRITE ->
+                    request.deletes()
+                            ? process.ask(ClientProcess.DELETE, request.key())
+                            : process.ask(ClientProcess.SET, request.key(), request.value());
+                case CAS -> process.ask(ClientProcess.CAS, request.key(), request.expected(), request.value());
+            };
             return line.thenApply(ContainerRegisters::reply);
         }
 

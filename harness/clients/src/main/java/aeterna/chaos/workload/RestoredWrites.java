@@ -49,7 +49,7 @@ public final class RestoredWrites {
                         return List.of(new Found(point.copy(), false, restoring.kept(prefix)));
                     }
 
-                    /** The fault is meant to destroy the original, and the copy is removed afterwards. */
+                    // The fault is meant to destroy the original, and the copy is removed afterwards.
                     @Override
                     public boolean keepsKeys() {
                         return false;

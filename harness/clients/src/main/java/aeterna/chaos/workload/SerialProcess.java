@@ -55,7 +55,7 @@ public abstract class SerialProcess<Q, R> {
             inFlight = request;
             sent = time.nanos();
         }
-        var unused = ClientCalls.send(() -> send(request)).whenComplete((reply, broken) -> {
+        var _ = ClientCalls.send(() -> send(request)).whenComplete((reply, broken) -> {
             if (broken == null) {
                 end(reply);
             } else {

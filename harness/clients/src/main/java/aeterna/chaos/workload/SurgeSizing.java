@@ -36,7 +36,7 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
         if (seen.isEmpty() || scaledUp(seen)) {
             return Optional.empty();
         }
-        var last = seen.get(seen.size() - 1);
+        var last = seen.getLast();
         // The lowest rate during the measurement makes a request seem more expensive, so the load never overshoots for
         // that.
         return cpu(last)
@@ -70,14 +70,14 @@ record SurgeSizing(History history, String workload, NavigableMap<Long, Double> 
     }
 
     private static boolean addedReplicaIsReady(List<RunEvent.AutoscalerSeen> seen) {
-        return cpu(seen.get(seen.size() - 1))
+        return cpu(seen.getLast())
                 .filter(use -> use.ready() > initialReplicas(seen))
                 .isPresent();
     }
 
     /** Whether the latest reading, measured entirely at the current rate, is too low to reach the threshold by chance. */
     private boolean fallsShort(List<RunEvent.AutoscalerSeen> seen) {
-        var last = seen.get(seen.size() - 1);
+        var last = seen.getLast();
         return cpu(last)
                 .filter(use -> last.at() - use.age().toNanos() >= rates.lastKey() && !lostPod(seen, last.at(), use))
                 .filter(use -> ENOUGH * utilization(use) < use.threshold())

@@ -127,7 +127,7 @@ class OpenLoopTest {
         assertThat(ops().get(0).error()).isEqualTo("IllegalStateException: two lines");
         start(Op.Kind.WRITE, 10, (key, deadline) -> CompletableFuture.failedFuture(new IllegalStateException("reset")));
         time.pass(Duration.ofSeconds(1));
-        assertThat(ops().get(ops().size() - 1).error()).isEqualTo("IllegalStateException: reset");
+        assertThat(ops().getLast().error()).isEqualTo("IllegalStateException: reset");
     }
 
     @Test

@@ -30,7 +30,7 @@ public record VolumeWaitWatch(Cluster cluster, String namespace, Supplier<List<S
     @Override
     public Watch watch(Recorder recorder) {
         var subscription = cluster.watchPods(namespace, new PodListener() {
-            /** Whether each unschedulable pod could move, by its uid. */
+            // Whether each unschedulable pod could move, by its uid.
             private final Map<String, Boolean> unschedulable = new HashMap<>();
 
             private Set<String> recorded = Set.of();

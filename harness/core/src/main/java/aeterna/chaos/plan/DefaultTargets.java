@@ -56,17 +56,16 @@ public record DefaultTargets(TargetSpec pod, TargetSpec node, TargetSpec zone, M
     /** The default form of a fault that has no {@link #missing} keys. */
     public FaultSpec spec(String type) {
         var fault = FaultCatalog.descriptor(type);
-        List<TargetSpec> targets =
-                switch (fault.targets()) {
-                    case PODS, ANY_TARGET -> List.of(pod);
-                    case WORKLOAD -> List.of(pod.as(pod.role()));
-                    case NODES -> List.of(node);
-                    case ZONES -> List.of(zone);
-                    case LEADER -> List.of(pod.as(TargetRole.LEADER));
-                    case GROUP -> List.of(pod.as(TargetRole.MEMBERS));
-                    case SIDES, NODE_SIDES, DEPENDENCY -> List.of(LAST_ZONE, FIRST_ZONE);
-                    case NONE, COMBINATION, REPETITION, STEPS -> List.of();
-                };
+        List<TargetSpec> targets = switch (fault.targets()) {
+            case PODS, ANY_TARGET -> List.of(pod);
+            case WORKLOAD -> List.of(pod.as(pod.role()));
+            case NODES -> List.of(node);
+            case ZONES -> List.of(zone);
+            case LEADER -> List.of(pod.as(TargetRole.LEADER));
+            case GROUP -> List.of(pod.as(TargetRole.MEMBERS));
+            case SIDES, NODE_SIDES, DEPENDENCY -> List.of(LAST_ZONE, FIRST_ZONE);
+            case NONE, COMBINATION, REPETITION, STEPS -> List.of();
+        };
         var parameters = type.equals("in-sequence")
                 ? Map.of("pause", "1s")
                 : required(fault).collect(Collectors.toMap(key -> key, values::get));

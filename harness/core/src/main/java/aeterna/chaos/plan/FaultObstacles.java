@@ -59,13 +59,11 @@ public record FaultObstacles(Set<Capability> capabilities) {
 
     private String withoutTarget(FaultDescriptor fault, Topology topology) {
         var required = FaultBuilder.unaimed().build(ANY.spec(fault.name())).requires();
-        var target =
-                switch (fault.targets()) {
-                    case LEADER, GROUP -> "a group under 'leaders'";
-                    case SIDES, NODE_SIDES -> topology.zones().size() < 2 ? "a second zone" : "a testbed";
-                    default ->
-                        fault.needsVolume() ? "a pod of a StatefulSet or an operator" : "a workload on a testbed";
-                };
+        var target = switch (fault.targets()) {
+            case LEADER, GROUP -> "a group under 'leaders'";
+            case SIDES, NODE_SIDES -> topology.zones().size() < 2 ? "a second zone" : "a testbed";
+            default -> fault.needsVolume() ? "a pod of a StatefulSet or an operator" : "a workload on a testbed";
+        };
         return lacking(fault.name(), required).orElse("needs " + target);
     }
 

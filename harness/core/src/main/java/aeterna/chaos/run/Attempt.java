@@ -197,7 +197,7 @@ final class Attempt {
     /** Describes the failing check, its last result, and how long it has been failing. */
     private String unsteady() {
         var looks = recorder.history().all(Entry.Looked.class).toList();
-        var last = looks.get(looks.size() - 1);
+        var last = looks.getLast();
         var since = last.began();
         for (var i = looks.size() - 1; i >= 0 && looks.get(i).check().equals(last.check()); i--) {
             since = looks.get(i).began();

@@ -21,7 +21,7 @@ record Rebalancer(Topology topology, Collection<PodStatus> pods) {
         if (zones.isEmpty()) {
             return Optional.empty();
         }
-        var fullest = zones.get(zones.size() - 1);
+        var fullest = zones.getLast();
         return fullest.size() < zones.get(0).size() + 2 ? Optional.empty() : Optional.of(fullest.get(0));
     }
 }

@@ -271,8 +271,7 @@ final class ExperimentFault {
         var steps = new ArrayList<StepSpec>();
         for (var value : values.list()) {
             var step = step(Section.of(value, STEP_KEYS));
-            if (!steps.isEmpty()
-                    && step.at().compareTo(steps.get(steps.size() - 1).at()) < 0) {
+            if (!steps.isEmpty() && step.at().compareTo(steps.getLast().at()) < 0) {
                 throw value.problem("this step starts before the previous one", "Sort the steps by 'at'.");
             }
             if (steps.isEmpty() && !step.after().events().isEmpty()) {

@@ -136,12 +136,11 @@ public record LeaderSpec(
             throw value.problem(
                     "'command' needs 'members'", "Add the labels of the pods to run it in, such as members: app=db.");
         }
-        Optional<LeaderQuery> query =
-                switch (sign) {
-                    case HTTP -> Optional.of(LeaderQuery.HttpQuery.read(value, namespace));
-                    case COMMAND -> Optional.of(LeaderQuery.CommandQuery.read(value));
-                    default -> Optional.empty();
-                };
+        Optional<LeaderQuery> query = switch (sign) {
+            case HTTP -> Optional.of(LeaderQuery.HttpQuery.read(value, namespace));
+            case COMMAND -> Optional.of(LeaderQuery.CommandQuery.read(value));
+            default -> Optional.empty();
+        };
         if (query.isEmpty() && leader.has("expect")) {
             throw leader.get("expect").problem("'expect' has no effect without 'http' or 'command'", "Remove it.");
         }

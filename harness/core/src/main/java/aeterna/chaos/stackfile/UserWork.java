@@ -32,7 +32,7 @@ public record UserWork(List<ContainerClientSpec> clients, List<LoadSpec> loads, 
         var rate = clients.stream().mapToInt(ContainerClientSpec::rate).sum();
         if (rate > ContainerClientSpec.MAX_RATE) {
             errors.add(
-                    clients.get(clients.size() - 1).container().place(),
+                    clients.getLast().container().place(),
                     "the container clients have a total rate of " + rate + ", and the maximum is "
                             + ContainerClientSpec.MAX_RATE,
                     "Lower their rates, and generate more traffic under 'load'.");

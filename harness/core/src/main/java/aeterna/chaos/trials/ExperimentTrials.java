@@ -130,7 +130,7 @@ final class ExperimentTrials {
         }
         cost = took.dividedBy(results.size());
         // A trial that proved nothing even when repeated would only use up the budget again.
-        stuck = rules.sequential() && Repetition.replaceable(results.get(results.size() - 1));
+        stuck = rules.sequential() && Repetition.replaceable(results.getLast());
         judge();
     }
 

@@ -94,14 +94,14 @@ public final class FixTrials implements TrialSource {
     @Override
     public void ended(TrialOutcome outcome, TrialLog soFar) {
         var why = outcome.failure().map(FixTrials::describe).orElse("the scenario did not run this experiment");
-        var unused = Thread.interrupted();
+        var _ = Thread.interrupted();
         finish(current().element().refusedInPlace(refusals.get()).repeated(why));
     }
 
     @Override
     public void notInstalled(RuntimeException failed) {
         // A signal leaves the thread interrupted, and such a thread cannot write files.
-        var unused = Thread.interrupted();
+        var _ = Thread.interrupted();
         for (var trial : List.copyOf(current())) {
             finish(ending.getAsBoolean() ? trial : trial.ended(FixStage.NOT_APPLIED, describe(failed)));
         }

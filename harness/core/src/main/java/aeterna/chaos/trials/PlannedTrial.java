@@ -47,7 +47,7 @@ public record PlannedTrial(
 
     /** Its next attempt. A repair would move the pods that the attempt must hit again. */
     PlannedTrial after(List<History> made) {
-        var next = made.get(made.size() - 1).began().setting().trial().again();
+        var next = made.getLast().began().setting().trial().again();
         var asItIs = stack.isNew() ? stack : new WantedStack(stack.version(), WantedStack.Wear.ANY, stack.patches());
         return new PlannedTrial(experiment, scenario, attempts.only(next, made), asItIs, measured, label, fix);
     }

@@ -109,7 +109,7 @@ public final class Rounds implements TrialSource {
         var versions = rules.versions(round);
         for (var version : versions) {
             // The release's first trial gives a verdict by itself.
-            var needsOtherHalf = round > 1 && version != versions.get(versions.size() - 1);
+            var needsOtherHalf = round > 1 && version != versions.getLast();
             remaining.forEach(one -> turns.add(new Turn(one, version, needsOtherHalf)));
         }
         // The trials that waited for the reference to choose their load.

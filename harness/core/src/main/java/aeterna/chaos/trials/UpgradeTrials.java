@@ -87,7 +87,7 @@ public final class UpgradeTrials implements TrialSource {
             outcome.rethrow();
             return;
         }
-        var last = outcome.attempts().get(outcome.attempts().size() - 1);
+        var last = outcome.attempts().getLast();
         var verdict = last.judged().verdict();
         // A trial that proved nothing even when it was repeated would only use up the budget again.
         stuck = verdict == Verdict.VOID;

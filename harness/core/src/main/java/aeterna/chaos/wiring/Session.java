@@ -413,7 +413,7 @@ public final class Session {
         } catch (RuntimeException failed) {
             console.warn("the fixes were not tried: " + Words.of(failed));
             // A signal may have interrupted the deployment, and the report is still needed.
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
         if (!end.ending()) {
             versions.removePatches();

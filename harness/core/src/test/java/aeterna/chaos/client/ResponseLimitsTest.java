@@ -167,7 +167,7 @@ class ResponseLimitsTest {
                                     held < Runtime.getRuntime().maxMemory() / 4;
                                     held += ResponseMemory.LIMIT) {
                                 holders.add(new ResponseMemory(ResponseMemory.LIMIT, Duration.ZERO));
-                                holders.get(holders.size() - 1).add(ResponseMemory.LIMIT);
+                                holders.getLast().add(ResponseMemory.LIMIT);
                             }
                         })
                         .isInstanceOf(InterruptedIOException.class);

@@ -41,7 +41,7 @@ class ChartRenderingTest {
 
     private Invocation render(String deploy) {
         CustomManifests.of(StackFile.source(deploy, directory), "shop", programs);
-        return programs.invocations().get(programs.invocations().size() - 1);
+        return programs.invocations().getLast();
     }
 
     private List<String> apis(String deploy) {

@@ -94,7 +94,7 @@ public final class ScriptedHarness extends Harness {
             return Optional.of("{}").filter(any -> kind.equals("APIService"));
         }
 
-        /** Each attempt asks for them when it collects its evidence. */
+        // Each attempt asks for them when it collects its evidence.
         @Override
         public List<ClusterEvent> events(String namespace) {
             drawn = false;

@@ -262,7 +262,7 @@ class OldDataTest {
         sound();
         sound();
         var written = sound();
-        assertThat(run(() -> rows.remove(seconds > 30 ? written.get(written.size() - 1) : rows.lastKey()))
+        assertThat(run(() -> rows.remove(seconds > 30 ? written.getLast() : rows.lastKey()))
                         .verdict())
                 .isEqualTo(Verdict.BROKEN);
     }

@@ -50,24 +50,23 @@ class ExperimentsSectionTest {
     /** The fault with a target, and all its required parameters. */
     private static String sample(FaultDescriptor type) {
         var kill = "{kill-pod-abruptly: {leader: db}}";
-        var target =
-                switch (type.targets()) {
-                    case NONE -> "";
-                    case PODS, NODES, ZONES -> "label: 'app=web, tier=front', pick: majority, namespace: other";
-                    case ANY_TARGET -> "zoneOf: {workload: web, pick: all}";
-                    case WORKLOAD -> "workload: web";
-                    case LEADER -> "leader: db";
-                    case GROUP -> "members: db";
-                    case SIDES -> "from: {leader: db}, to: {follower: db}";
-                    case NODE_SIDES -> "from: {zoneOf: {leader: db}}, to: {node: node-3}";
-                    case DEPENDENCY -> "from: {workload: web}, to: {service: db}";
-                    case COMBINATION -> "faults: [" + kill + ", control-plane-outage]";
-                    case REPETITION -> "fault: " + kill;
-                    case STEPS ->
-                        "steps: [{at: 0s, duration: 90s, fault: {freeze-pod: {leader: db}}}, {at: 1.5s, sameTarget:"
-                                + " true, fault: "
-                                + kill + "}]";
-                };
+        var target = switch (type.targets()) {
+            case NONE -> "";
+            case PODS, NODES, ZONES -> "label: 'app=web, tier=front', pick: majority, namespace: other";
+            case ANY_TARGET -> "zoneOf: {workload: web, pick: all}";
+            case WORKLOAD -> "workload: web";
+            case LEADER -> "leader: db";
+            case GROUP -> "members: db";
+            case SIDES -> "from: {leader: db}, to: {follower: db}";
+            case NODE_SIDES -> "from: {zoneOf: {leader: db}}, to: {node: node-3}";
+            case DEPENDENCY -> "from: {workload: web}, to: {service: db}";
+            case COMBINATION -> "faults: [" + kill + ", control-plane-outage]";
+            case REPETITION -> "fault: " + kill;
+            case STEPS ->
+                "steps: [{at: 0s, duration: 90s, fault: {freeze-pod: {leader: db}}}, {at: 1.5s, sameTarget:"
+                        + " true, fault: "
+                        + kill + "}]";
+        };
         var parameters = type.parameters().stream()
                 .flatMap(parameter -> (parameter.isRequired() ? Optional.of("/") : parameter.defaultText())
                         .map(value -> ", " + parameter + ": " + value).stream())

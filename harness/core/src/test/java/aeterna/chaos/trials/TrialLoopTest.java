@@ -46,7 +46,7 @@ class TrialLoopTest implements TrialStage {
         } else {
             judged.recovered(1_000);
         }
-        stored.accept(judged.histories().get(judged.histories().size() - 1));
+        stored.accept(judged.histories().getLast());
     }
 
     @Test

@@ -76,7 +76,7 @@ class UpgradeTrialsTest implements TrialStage {
             var seconds = outcome.split("/", 2);
             disrupt.accept(Long.parseLong(seconds[0]) * 1_000, Long.parseLong(seconds[1]) * 1_000);
         }
-        return trials.histories().get(trials.histories().size() - 1);
+        return trials.histories().getLast();
     }
 
     private GateResult run(int minutes) {

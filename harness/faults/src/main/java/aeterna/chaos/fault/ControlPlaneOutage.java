@@ -75,7 +75,7 @@ public final class ControlPlaneOutage implements HeldFault {
         var attempts = new ArrayList<Dial>();
         others.forEach(node -> attempts.add(Dial.connect(Place.of(node), address, Reachability.API_SERVER)));
         for (var node : all) {
-            var from = others.get(0).equals(node.name()) ? others.get(others.size() - 1) : others.get(0);
+            var from = others.get(0).equals(node.name()) ? others.getLast() : others.get(0);
             attempts.add(Dial.connect(Place.of(from), node.address(), Reachability.KUBELET));
         }
         var contacts = testbed.prober().reach(attempts);

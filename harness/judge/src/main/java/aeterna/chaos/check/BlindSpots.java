@@ -62,8 +62,8 @@ public final class BlindSpots {
         var slow = clients.stream().flatMap(this::slowLatencies).sorted().toList();
         return slow.isEmpty() || promised("latency", "totalDowntime").findAny().isPresent()
                 ? Optional.empty()
-                : Optional.of(slow.size() + " later responses of up to " + Words.of(slow.get(slow.size() - 1))
-                        + " count as served");
+                : Optional.of(
+                        slow.size() + " later responses of up to " + Words.of(slow.getLast()) + " count as served");
     }
 
     /** Empty unless they would exceed the error budget. A tail that the baseline had too is not slow. */

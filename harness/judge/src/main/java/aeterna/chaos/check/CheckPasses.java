@@ -61,12 +61,12 @@ record CheckPasses(String name, Optional<Duration> every) implements SafetyPromi
                         .map(failed -> failed.excusedBy("before the stack had settled, ")))
                 .or(() -> first(Verdict.VOID, judged, history))
                 .or(() -> missing(judged, fault, end))
-                .or(() -> outdated(judged.get(judged.size() - 1), history))
+                .or(() -> outdated(judged.getLast(), history))
                 .orElseGet(() -> Finding.of(
                         this,
                         Verdict.HELD,
                         (every.isPresent() ? "all " + judged.size() + " evaluations passed; at the end, " : "")
-                                + judged.get(judged.size() - 1).seen()));
+                                + judged.getLast().seen()));
     }
 
     /** An experiment that is cut short does not wait for the recovery. A later failure may only show the outage, or the missing load. */

@@ -58,7 +58,7 @@ record FaultEvent(long at, boolean removal, int step) {
                 || precedes(disruption.outage().to(), AT_ONCE.toNanos())) {
             return removal;
         }
-        var latest = others.get(others.size() - 1).at();
+        var latest = others.getLast().at();
         var harmlessAlone =
                 latest - own.get().at() >= history.began().judging().window().toNanos();
         var beganWithOther = disruption.began() < own.get().at()

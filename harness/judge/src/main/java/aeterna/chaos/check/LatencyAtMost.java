@@ -97,12 +97,11 @@ record LatencyAtMost(double percentile, Duration most, LatencyPeriod period) imp
 
     @Override
     public String toString() {
-        var when =
-                switch (period) {
-                    case THROUGHOUT -> "";
-                    case DURING -> " during the fault";
-                    case AFTER -> " after recovery";
-                };
+        var when = switch (period) {
+            case THROUGHOUT -> "";
+            case DURING -> " during the fault";
+            case AFTER -> " after recovery";
+        };
         return name() + " latency" + when + " at most " + Words.of(most);
     }
 }

@@ -46,7 +46,7 @@ public final class LoginOutages {
         }
 
         ClientNoticed last() {
-            return failures.get(failures.size() - 1);
+            return failures.getLast();
         }
 
         String symptom() {
@@ -68,8 +68,7 @@ public final class LoginOutages {
         var failed = attempts.stream().anyMatch(attempt -> attempt.kind() == Notice.LOGIN_FAILED);
         var streak = streak(attempts);
         return streak.size() >= (failed ? IN_A_ROW_AFTER_FAILURE : IN_A_ROW)
-                || (!streak.isEmpty()
-                        && streak.get(streak.size() - 1).at() - streak.get(0).at() >= LONGEST_SAMPLE.toNanos());
+                || (!streak.isEmpty() && streak.getLast().at() - streak.get(0).at() >= LONGEST_SAMPLE.toNanos());
     }
 
     /** The successes since the last failure. */
@@ -205,14 +204,14 @@ public final class LoginOutages {
         byEvent.forEach((at, failures) -> outages.add(new FailedLogins(
                 failures,
                 successes.headSet(failures.get(0).at()).stream().reduce(at, Math::max),
-                successes.tailSet(failures.get(failures.size() - 1).at()).stream()
+                successes.tailSet(failures.getLast().at()).stream()
                         .mapToLong(Long::longValue)
                         .findFirst())));
         return outages;
     }
 
     private static Stream<ClientNoticed> lastAttempts(History history) {
-        return attempts(history).stream().map(own -> own.get(own.size() - 1));
+        return attempts(history).stream().map(own -> own.getLast());
     }
 
     private static Stream<ClientNoticed> conclusive(List<ClientNoticed> attempts) {

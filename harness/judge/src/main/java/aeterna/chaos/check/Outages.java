@@ -330,7 +330,7 @@ public final class Outages {
         var beganLatest = unserved.isEmpty() ? endedLatest : Math.max(beganEarliest, noticeable(unserved.get(0)));
         var endedEarliest = unserved.isEmpty()
                 ? beganLatest
-                : Math.max(beganLatest, Math.min(endedLatest, stillUnserved(unserved.get(unserved.size() - 1), after)));
+                : Math.max(beganLatest, Math.min(endedLatest, stillUnserved(unserved.getLast(), after)));
         var longest = endedLatest - beganEarliest;
         var shortest = endedEarliest - beganLatest;
         var stalled = IntStream.range(first, end).anyMatch(i -> evidence[i] == RequestEvidence.STALLED)
@@ -348,10 +348,8 @@ public final class Outages {
 
     /** An outage whose end was not observed. It lasted at least until the last unserved request. */
     private Outage open(long from, List<Op> region, List<Op> unserved) {
-        var last = region.get(region.size() - 1);
-        var shortest = unserved.isEmpty()
-                ? 0
-                : Math.max(0, unserved.get(unserved.size() - 1).ended() - noticeable(unserved.get(0)));
+        var last = region.getLast();
+        var shortest = unserved.isEmpty() ? 0 : Math.max(0, unserved.getLast().ended() - noticeable(unserved.get(0)));
         return new Outage(
                 client.name(),
                 from,

@@ -46,7 +46,7 @@ record RedundantAgainWithin(Duration within) implements DeadlinePromise {
         var looks = history.all(Entry.Looked.class)
                 .filter(look -> look.began() >= act.getAsLong())
                 .toList();
-        if (looks.isEmpty() || looks.get(looks.size() - 1).at() < from) {
+        if (looks.isEmpty() || looks.getLast().at() < from) {
             return Finding.of(this, Verdict.VOID, "no health check ran after the fault");
         }
         var lastBad = looks.size() - 1;

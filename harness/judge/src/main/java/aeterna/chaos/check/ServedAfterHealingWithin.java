@@ -50,7 +50,7 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
 
     private Finding measure(History history, long healed) {
         var recoveries = ServiceRecovery.of(history, client -> true);
-        var recovery = recoveries.get(recoveries.size() - 1);
+        var recovery = recoveries.getLast();
         var disrupted = recoveries.stream()
                 .flatMap(each -> each.disruptions().stream())
                 .map(each -> each.outage().to())

@@ -121,7 +121,7 @@ public final class ServedTime {
                                         - bad.get(next - 1).scheduled()
                                 < settled;
                 if (continuesLast) {
-                    disruptions.remove(disruptions.size() - 1);
+                    disruptions.removeLast();
                 } else {
                     first = burst.first();
                 }
@@ -193,7 +193,7 @@ public final class ServedTime {
     }
 
     private long proof(List<Op> bad) {
-        var interval = (bad.get(bad.size() - 1).scheduled() - bad.get(0).scheduled()) / Math.max(1, bad.size() - 1);
+        var interval = (bad.getLast().scheduled() - bad.get(0).scheduled()) / Math.max(1, bad.size() - 1);
         return Math.max(settings.window().toNanos(), INTERVALS * interval);
     }
 
@@ -206,7 +206,7 @@ public final class ServedTime {
      */
     private int addGap(int[] numbers, List<Op> bad, List<Integer> reads) {
         int first = reads.get(0);
-        int last = reads.get(reads.size() - 1);
+        int last = reads.getLast();
         var proof = proof(reads.stream().map(bad::get).toList());
         var confirmed = Math.min(requests.judgedUntil(), bad.get(last).ended() + Math.min(proof, window));
         for (var other : List.copyOf(disruptions)) {
@@ -271,7 +271,7 @@ public final class ServedTime {
      * @param until the next event, which explains the errors after it
      */
     OptionalLong lastDoubtfulError(Unserved disruption, long until) {
-        var end = disruption.bad().get(disruption.bad().size() - 1).scheduled();
+        var end = disruption.bad().getLast().scheduled();
         var later = strays.stream()
                 .filter(stray -> stray.scheduled() > end && requests.evident(stray) < until)
                 .toList();
@@ -281,7 +281,7 @@ public final class ServedTime {
                 .toArray();
         var doubtful = later.subList(0, ErrorBursts.continuing(numbers, background, settings.errorBudget()));
         return anyOverBudget(doubtful, 0, doubtful.size())
-                ? OptionalLong.of(doubtful.get(doubtful.size() - 1).scheduled())
+                ? OptionalLong.of(doubtful.getLast().scheduled())
                 : OptionalLong.empty();
     }
 

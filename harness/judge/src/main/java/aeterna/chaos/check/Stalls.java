@@ -34,7 +34,7 @@ final class Stalls {
         late.sort(Comparator.comparingLong(interval -> interval[0]));
         var merged = new ArrayList<long[]>();
         for (var interval : late) {
-            var last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            var last = merged.isEmpty() ? null : merged.getLast();
             if (last != null && interval[0] <= last[1]) {
                 last[1] = Math.max(last[1], interval[1]);
             } else {

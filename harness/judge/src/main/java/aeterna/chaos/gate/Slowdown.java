@@ -126,7 +126,7 @@ final class Slowdown {
     }
 
     private long slowestBefore() {
-        return before.get(before.size() - 1);
+        return before.getLast();
     }
 
     private double upperBound() {

@@ -338,7 +338,7 @@ class HistoryFileTest {
         var next = new History(List.of(Histories.began("Other.one", Expectation.held())));
         write(next);
         var expected = new ArrayList<>(everything().entries());
-        expected.remove(expected.size() - 1);
+        expected.removeLast();
         assertThat(HistoryFile.read(file)).containsExactly(new History(expected), next);
         assertThat(HistoryFile.read(file).get(0).judged().verdict()).isEqualTo(Verdict.VOID);
     }

@@ -180,7 +180,7 @@ public record History(List<Entry> entries) {
     public Entry.Judged judged() {
         return last(Entry.Judged.class)
                 .orElseGet(() -> new Entry.Judged(
-                        entries.get(entries.size() - 1).at(),
+                        entries.getLast().at(),
                         Verdict.VOID,
                         "the history ends before the verdict, in the phase: "
                                 + last(Entry.PhaseBegan.class)

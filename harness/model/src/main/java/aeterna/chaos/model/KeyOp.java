@@ -118,13 +118,12 @@ public record KeyOp(
 
     /** What it did, such as {@code read 3} or {@code cas 3 to 4 (unknown)}. */
     public String action() {
-        var action =
-                switch (function) {
-                    case READ -> ok() ? "read " + text(value) : "read";
-                    case FINAL_READ -> ok() ? "final read " + text(value) : "final read";
-                    case WRITE -> value == ABSENT ? "delete" : "write " + text(value);
-                    case CAS -> "cas " + text(expected) + " to " + text(value);
-                };
+        var action = switch (function) {
+            case READ -> ok() ? "read " + text(value) : "read";
+            case FINAL_READ -> ok() ? "final read " + text(value) : "final read";
+            case WRITE -> value == ABSENT ? "delete" : "write " + text(value);
+            case CAS -> "cas " + text(expected) + " to " + text(value);
+        };
         return switch (outcome) {
             case OK -> action;
             case MISMATCH -> action + " (mismatch)";

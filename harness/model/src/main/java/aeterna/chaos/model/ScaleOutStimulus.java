@@ -43,12 +43,12 @@ public record ScaleOutStimulus(List<RunEvent.AutoscalerSeen> seen, int replicas,
     }
 
     private boolean obliges(List<RunEvent.AutoscalerSeen> period, Duration limit) {
-        var last = period.get(period.size() - 1);
+        var last = period.getLast();
         if (last.at() - start(period) >= limit.toNanos()) {
             return true;
         }
         // An autoscaler takes a new replica back when the load falls, however soon it would have been Ready.
-        var takenBack = readings(period).anyMatch(this::scaledUp) && !last.equals(seen.get(seen.size() - 1));
+        var takenBack = readings(period).anyMatch(this::scaledUp) && !last.equals(seen.getLast());
         var needed = NOTICED.plus(last.reading().orElseThrow().stabilization());
         return !takenBack && length(period).compareTo(needed) >= 0;
     }
@@ -64,8 +64,7 @@ public record ScaleOutStimulus(List<RunEvent.AutoscalerSeen> seen, int replicas,
     }
 
     private static Duration length(List<RunEvent.AutoscalerSeen> period) {
-        return Duration.ofNanos(
-                period.get(period.size() - 1).at() - period.get(0).at());
+        return Duration.ofNanos(period.getLast().at() - period.get(0).at());
     }
 
     /** The unbroken sequences of readings above the threshold. */
@@ -79,7 +78,7 @@ public record ScaleOutStimulus(List<RunEvent.AutoscalerSeen> seen, int replicas,
                 open = List.of();
                 continue;
             }
-            if (open.isEmpty() || one.at() - open.get(open.size() - 1).at() > LONGEST_GAP.toNanos()) {
+            if (open.isEmpty() || one.at() - open.getLast().at() > LONGEST_GAP.toNanos()) {
                 open = new ArrayList<>();
                 periods.add(open);
             }
@@ -136,7 +135,7 @@ public record ScaleOutStimulus(List<RunEvent.AutoscalerSeen> seen, int replicas,
                 .values()
                 .stream()
                 .filter(same -> 2 * same.size() > above.size())
-                .map(same -> same.get(same.size() - 1))
+                .map(same -> same.getLast())
                 .findFirst();
     }
 }

@@ -33,7 +33,7 @@ final class SystemTime implements Timekeeper {
 
     @Override
     public void at(long nanos, Runnable act) {
-        var unused = pacer.schedule(() -> workers.execute(act), nanos - nanos(), TimeUnit.NANOSECONDS);
+        var _ = pacer.schedule(() -> workers.execute(act), nanos - nanos(), TimeUnit.NANOSECONDS);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -20,7 +21,7 @@ public record Approved(Path file) {
         if (isUpdating() && !read().equals(content)) {
             write(content);
         }
-        assertThat(file).as(ADVICE, file).usingCharset("UTF-8").hasContent(content);
+        assertThat(file).as(ADVICE, file).usingCharset(StandardCharsets.UTF_8).hasContent(content);
     }
 
     /** Compares one line of the form {@code NAME: TEXT}. */

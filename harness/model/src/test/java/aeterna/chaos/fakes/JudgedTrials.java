@@ -243,7 +243,7 @@ public final class JudgedTrials {
 
     /** Adds entries to the last trial. */
     public JudgedTrials with(Entry... more) {
-        var entries = new ArrayList<>(histories.remove(histories.size() - 1).entries());
+        var entries = new ArrayList<>(histories.removeLast().entries());
         entries.addAll(1, List.of(more));
         histories.add(new History(entries));
         return this;

@@ -107,7 +107,7 @@ public final class ConsoleProgress implements Progress {
         finished.forEach(line -> text.append(line).append('\n'));
         drawn = !running.isEmpty();
         if (drawn) {
-            var line = running.get(running.size() - 1).line();
+            var line = running.getLast().line();
             var others = running.size() == 1 ? "" : " (+" + (running.size() - 1) + ")";
             text.append(TextStyle.FAINT.apply(
                             cut(line, console.columns() - 1 - others.length()) + others, console.colours()))

@@ -77,7 +77,7 @@ class ConsoleProgressTest {
         var step = progress(true).begin("x", Duration.ZERO);
         step.at(0, 0, "\u001b[31mred\u001b[0m\t" + "y".repeat(200));
         time.pass(Duration.ofMillis(300));
-        String drawn = lines().get(lines().size() - 1).replace("\u001b[1A\u001b[J", "");
+        String drawn = lines().getLast().replace("\u001b[1A\u001b[J", "");
         assertThat(drawn).hasSize(39).contains("red").doesNotContain("[31m").endsWith("…");
     }
 

@@ -169,12 +169,11 @@ public final class SampleHistory {
                     ? Op.Outcome.FAIL
                     : nth % 9 == 8 ? Op.Outcome.SHED : Op.Outcome.UNKNOWN;
             var took = outcome == Op.Outcome.UNKNOWN ? 2_000_000_000L : outcome == Op.Outcome.FAIL ? 3_000_000L : 0;
-            var error =
-                    switch (outcome) {
-                        case FAIL -> "connection refused";
-                        case UNKNOWN -> "no answer within 2 s";
-                        default -> "no room for one more in flight";
-                    };
+            var error = switch (outcome) {
+                case FAIL -> "connection refused";
+                case UNKNOWN -> "no answer within 2 s";
+                default -> "no room for one more in flight";
+            };
             return new Op(
                     client.name(),
                     client.kind(),

@@ -74,7 +74,7 @@ final class FakeNetwork implements Traffic {
                     tag,
                     flows.size(),
                     packets.getOrDefault(tag + place, 0L),
-                    acts == degraded && degradations.get(tag).kilobitsPerSecond() > 0))));
+                    degraded.containsKey(tag) && degradations.get(tag).kilobitsPerSecond() > 0))));
         }
         return counts;
     }

@@ -42,6 +42,7 @@ import java.util.function.UnaryOperator;
  * A cluster of three zones in memory alone, whose looks follow from its acts: six workers, and on each of them one pod with
  * two containers and a volume of its own. Its acts can be sabotaged; its ways back and its looks never are.
  */
+@SuppressWarnings("this-escape") // The parts only store the reference.
 public class FakeWorld extends QuietCluster implements Prober, Volumes {
     /** What becomes of acts. */
     public enum Sabotage {

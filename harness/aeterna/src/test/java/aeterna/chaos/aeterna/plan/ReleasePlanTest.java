@@ -62,7 +62,7 @@ class ReleasePlanTest {
                 .map(KubeObjects::id)
                 .filteredOn(id -> id.matches(".*/aeterna(-migration)?"))
                 .containsExactly("Namespace/aeterna", "Service/aeterna", "Deployment/aeterna");
-        assertThat(objects.get(objects.size() - 1).document()).contains("mine/aeterna:7");
+        assertThat(objects.getLast().document()).contains("mine/aeterna:7");
     }
 
     @Test

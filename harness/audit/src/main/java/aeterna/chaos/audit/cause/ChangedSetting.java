@@ -48,7 +48,7 @@ record ChangedSetting(
     }
 
     boolean isImage() {
-        return !path.isEmpty() && path.get(path.size() - 1).equals("image");
+        return !path.isEmpty() && path.getLast().equals("image");
     }
 
     /** Whether a result may have the whole earlier value, in a fix or a patch. */

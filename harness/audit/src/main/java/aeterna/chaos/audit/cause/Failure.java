@@ -98,7 +98,7 @@ record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outag
     }
 
     long to() {
-        return bad.get(bad.size() - 1).scheduled() + client.spacing().toNanos();
+        return bad.getLast().scheduled() + client.spacing().toNanos();
     }
 
     /** When the recovery time ended, or else when the first request after the bad ones was answered. */
@@ -106,7 +106,7 @@ record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outag
         if (outage.isPresent()) {
             return outage.get().to();
         }
-        var last = bad.get(bad.size() - 1).scheduled();
+        var last = bad.getLast().scheduled();
         return all.stream()
                 .filter(op -> op.ok() && op.scheduled() > last)
                 .mapToLong(Op::ended)

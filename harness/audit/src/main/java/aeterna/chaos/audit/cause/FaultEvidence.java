@@ -90,7 +90,7 @@ record FaultEvidence(Facts facts, Spans period) {
             return Optional.empty();
         }
         var from = bad.get(0).scheduled();
-        var to = bad.get(bad.size() - 1).scheduled();
+        var to = bad.getLast().scheduled();
         var sent = all.stream()
                 .filter(op -> op.scheduled() >= from && op.scheduled() <= to)
                 .count();

@@ -91,8 +91,7 @@ record NewEndpoints(Facts facts, Failure failure, List<Hop> path, Hop hop, PodSe
             return hop.portNumber(facts, workload).stream()
                     .flatMap(port ->
                             looks.stream().filter(look -> !look.listening().contains(port)))
-                    .map(look ->
-                            look.equals(looks.get(looks.size() - 1)) ? routed : routed.and(Spans.of(0, look.at())));
+                    .map(look -> look.equals(looks.getLast()) ? routed : routed.and(Spans.of(0, look.at())));
         }));
     }
 

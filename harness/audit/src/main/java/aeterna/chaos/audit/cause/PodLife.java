@@ -44,7 +44,7 @@ record PodLife(List<Entry.PodSeen> seen, List<Diagnostic.PodStateSeen> states, l
 
     /** Empty if it was never scheduled. */
     String node() {
-        return seen.get(seen.size() - 1).node();
+        return seen.getLast().node();
     }
 
     String revision() {

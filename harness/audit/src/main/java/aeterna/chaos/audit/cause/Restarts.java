@@ -243,7 +243,7 @@ record Restarts(Facts facts, PodSet workload) {
                         && first - facts.fault < SHUTDOWN
                         && wasKilled(pod, first)
                         && facts.held.isEmpty());
-        var killed = pod.isNew() ? first : pod.exits().get(pod.exits().size() - 1);
+        var killed = pod.isNew() ? first : pod.exits().getLast();
         var began = pod.isNew() ? pod.created() : first;
         return startedAnew
                 && (pod.ready().and(Spans.of(began + Spans.SECOND, killed)).isEmpty()

@@ -60,75 +60,71 @@ record Scheduling(Facts facts, PodSet workload) {
                 .orElseThrow();
 
         var refused = "No node takes a new pod of " + workload.title() + ", because ";
-        var found =
-                switch (filter) {
-                    case ANTI_AFFINITY ->
-                        FoundCause.of(
-                                        "unschedulable-anti-affinity",
-                                        workload,
-                                        affinity("podAntiAffinity"),
-                                        refused + "of its required pod anti-affinity.")
-                                .advising(PendingPodRules.UNSCHEDULABLE_REPLICAS);
-                    case KEPT_OUT ->
-                        FoundCause.of(
-                                "kept-out",
+        var found = switch (filter) {
+            case ANTI_AFFINITY ->
+                FoundCause.of(
+                                "unschedulable-anti-affinity",
                                 workload,
-                                facts.audit("kept-out").findFirst().map(PlacedIssue::place),
-                                refused + "of the required anti-affinity of other pods: " + FoundCause.quoted(message));
-                    case AFFINITY ->
-                        FoundCause.of(
-                                        "unschedulable-affinity",
-                                        workload,
-                                        affinity("podAffinity"),
-                                        refused + "of its required pod affinity.")
-                                .advising(SpreadRules.AFFINITY_TO_ONE_DOMAIN);
-                    case SPREAD ->
-                        FoundCause.of(
-                                        "unschedulable-spread",
-                                        workload,
-                                        workload.podField("topologySpreadConstraints"),
-                                        refused + "of its topology spread constraint.")
-                                .advising(PendingPodRules.UNSCHEDULABLE_DURING_ZONE_OUTAGE);
-                    case VOLUME_NODE ->
-                        FoundCause.of(
-                                        "volume-on-lost-node",
-                                        workload,
-                                        claims(),
-                                        refused + "its volume is on a node that is not available.")
-                                .advising(VolumeRules.SINGLE_POD_WITH_RWO_VOLUME);
-                    case VOLUME_IN_USE ->
-                        FoundCause.of(
-                                "volume-in-use",
+                                affinity("podAntiAffinity"),
+                                refused + "of its required pod anti-affinity.")
+                        .advising(PendingPodRules.UNSCHEDULABLE_REPLICAS);
+            case KEPT_OUT ->
+                FoundCause.of(
+                        "kept-out",
+                        workload,
+                        facts.audit("kept-out").findFirst().map(PlacedIssue::place),
+                        refused + "of the required anti-affinity of other pods: " + FoundCause.quoted(message));
+            case AFFINITY ->
+                FoundCause.of(
+                                "unschedulable-affinity",
+                                workload,
+                                affinity("podAffinity"),
+                                refused + "of its required pod affinity.")
+                        .advising(SpreadRules.AFFINITY_TO_ONE_DOMAIN);
+            case SPREAD ->
+                FoundCause.of(
+                                "unschedulable-spread",
+                                workload,
+                                workload.podField("topologySpreadConstraints"),
+                                refused + "of its topology spread constraint.")
+                        .advising(PendingPodRules.UNSCHEDULABLE_DURING_ZONE_OUTAGE);
+            case VOLUME_NODE ->
+                FoundCause.of(
+                                "volume-on-lost-node",
                                 workload,
                                 claims(),
-                                refused + "another pod uses its ReadWriteOncePod volume.");
-                    case RESOURCES ->
-                        FoundCause.of(
-                                        "unschedulable-resources",
-                                        workload,
-                                        requests(),
-                                        refused + "its requests do not fit: " + FoundCause.quoted(message))
-                                .advising("Lower the requests, or keep spare capacity on other nodes.");
-                    case PORTS ->
-                        FoundCause.of(
-                                        "unschedulable-host-port",
-                                        workload,
-                                        hostPort(),
-                                        refused + "its host port is taken on every available node.")
-                                .advising(PendingPodRules.HOST_PORT_CONFLICT);
-                    case NODE_SELECTION ->
-                        FoundCause.of(
-                                        "pinned",
-                                        workload,
-                                        pin(),
-                                        refused + "no available node matches its node selector or node affinity.")
-                                .advising(SpreadRules.PINNED_TO_ONE_DOMAIN);
-                    case OTHER ->
-                        FoundCause.of(
-                                "unschedulable",
+                                refused + "its volume is on a node that is not available.")
+                        .advising(VolumeRules.SINGLE_POD_WITH_RWO_VOLUME);
+            case VOLUME_IN_USE ->
+                FoundCause.of(
+                        "volume-in-use", workload, claims(), refused + "another pod uses its ReadWriteOncePod volume.");
+            case RESOURCES ->
+                FoundCause.of(
+                                "unschedulable-resources",
                                 workload,
-                                "No node takes a new pod of " + workload.title() + ": " + FoundCause.quoted(message));
-                };
+                                requests(),
+                                refused + "its requests do not fit: " + FoundCause.quoted(message))
+                        .advising("Lower the requests, or keep spare capacity on other nodes.");
+            case PORTS ->
+                FoundCause.of(
+                                "unschedulable-host-port",
+                                workload,
+                                hostPort(),
+                                refused + "its host port is taken on every available node.")
+                        .advising(PendingPodRules.HOST_PORT_CONFLICT);
+            case NODE_SELECTION ->
+                FoundCause.of(
+                                "pinned",
+                                workload,
+                                pin(),
+                                refused + "no available node matches its node selector or node affinity.")
+                        .advising(SpreadRules.PINNED_TO_ONE_DOMAIN);
+            case OTHER ->
+                FoundCause.of(
+                        "unschedulable",
+                        workload,
+                        "No node takes a new pod of " + workload.title() + ": " + FoundCause.quoted(message));
+        };
         var ownPodsBlock =
                 Set.of(Filter.ANTI_AFFINITY, Filter.VOLUME_IN_USE, Filter.RESOURCES, Filter.PORTS, Filter.SPREAD);
         return ownPodsBlock.contains(filter)

@@ -61,8 +61,7 @@ record ShownValues(Set<String> services) {
         var name = String.join(" ", path.subList(Math.max(0, path.size() - 2), path.size()));
         var setting = SETTING.matcher(text);
         if (isHarmless(name, text)
-                || (path.get(path.size() - 1).startsWith("[")
-                        && OPTION.matcher(text).matches())
+                || (path.getLast().startsWith("[") && OPTION.matcher(text).matches())
                 || (setting.matches()
                         && CredentialShapes.isReadable(setting.group(1))
                         && isHarmless(name + " " + setting.group(1), setting.group(2)))) {

@@ -112,7 +112,7 @@ record Spans(List<Span> all) {
 
     /** The last moment; zero if there is none. */
     long end() {
-        return isEmpty() ? 0 : all.get(all.size() - 1).to;
+        return isEmpty() ? 0 : all.getLast().to;
     }
 
     long length() {

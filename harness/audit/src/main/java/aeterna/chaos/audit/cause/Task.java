@@ -53,7 +53,7 @@ record Task(Facts facts, PodSet pods) {
     }
 
     private PodLife latest() {
-        return pods.pods().get(pods.pods().size() - 1);
+        return pods.pods().getLast();
     }
 
     /** The last exception of a log is its root or repeats it. Without one, the last line that reads like an error. */

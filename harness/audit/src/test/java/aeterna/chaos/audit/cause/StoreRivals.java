@@ -28,13 +28,13 @@ final class StoreRivals {
     }
 
     private static void outages(Rivals rivals) {
-        rivals.add("synchronous-replication", "a slow failover with the same setting", (unused, rival) -> {
+        rivals.add("synchronous-replication", "a slow failover with the same setting", (_, rival) -> {
             return lostItsPrimary("synchronous: {method: any, number: 2}", "db-2")
                     .add(report(30, rival ? "" : "writes-stop"))
                     .failing(0.1, 50, "timeout")
                     .outage();
         });
-        rivals.add("reported", "a wait that came after the outage", (unused, rival) -> {
+        rivals.add("reported", "a wait that came after the outage", (_, rival) -> {
             return lostItsPrimary("", "db-2")
                     .add(report(rival ? 58 : 30, ""))
                     .failing(0.1, 50, "timeout")
@@ -58,7 +58,7 @@ final class StoreRivals {
     }
 
     private static void losses(Rivals rivals) {
-        rivals.add("data-in-pod", "data beside the emptyDir", (unused, rival) -> {
+        rivals.add("data-in-pod", "data beside the emptyDir", (_, rival) -> {
             return replaced(rival ? "/var/lib/shop" : "/data", MOUNT, EMPTY_DIR).lost(-5, 0);
         });
         rivals.add("data-on-node", "a loss on the same node", (scene, rival) -> {
@@ -70,11 +70,11 @@ final class StoreRivals {
                     .storesKeysIn("/data");
             return scene.lost(-5, 0);
         });
-        rivals.add("no-volume", "unsynced writes on a claim at /config", (unused, rival) -> {
+        rivals.add("no-volume", "unsynced writes on a claim at /config", (_, rival) -> {
             var config = container("volumeMounts: [{name: data, mountPath: /config}]");
             return (rival ? replaced("/config/uploads", config, CLAIM) : replaced("/config/uploads")).lost(-5, 0);
         });
-        rivals.add("data-outside-volume", "a setting that the application does not use", (unused, rival) -> {
+        rivals.add("data-outside-volume", "a setting that the application does not use", (_, rival) -> {
             return replaced(
                             rival ? "/data" : "/var/data",
                             MOUNT,
@@ -82,9 +82,8 @@ final class StoreRivals {
                             container("env: [{name: DATA_DIR, value: /var/data}]"))
                     .lost(-5, 0);
         });
-        rivals.add(
-                "asynchronous-replication", "a primary that came back without its unsynced writes", (unused, rival) -> {
-                    return lostItsPrimary("", rival ? "db-1" : "db-2").lost(-1, 0);
-                });
+        rivals.add("asynchronous-replication", "a primary that came back without its unsynced writes", (_, rival) -> {
+            return lostItsPrimary("", rival ? "db-1" : "db-2").lost(-1, 0);
+        });
     }
 }

@@ -213,7 +213,7 @@ public final class GitOps {
 
     private void endStage() {
         if (!parts.isEmpty()) {
-            parts.add(parts.remove(parts.size() - 1).asLast());
+            parts.add(parts.removeLast().asLast());
         }
     }
 

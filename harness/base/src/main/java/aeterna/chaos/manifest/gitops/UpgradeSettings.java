@@ -46,15 +46,13 @@ public record UpgradeSettings(
         if (settings.isTrue("preserveValues")) {
             flags.addAll(List.of("--reset-values=false", "--reuse-values"));
         }
-        var crds =
-                switch (settings.textAt("crds").orElse("Create")) {
-                    case "Skip" -> CrdPolicy.SKIP;
-                    case "Create" -> CrdPolicy.CREATE;
-                    case "CreateReplace" -> CrdPolicy.CREATE_REPLACE;
-                    default ->
-                        throw settings.get("crds")
-                                .problem("unknown policy for CRDs", "Specify Skip, Create or CreateReplace.");
-                };
+        var crds = switch (settings.textAt("crds").orElse("Create")) {
+            case "Skip" -> CrdPolicy.SKIP;
+            case "Create" -> CrdPolicy.CREATE;
+            case "CreateReplace" -> CrdPolicy.CREATE_REPLACE;
+            default ->
+                throw settings.get("crds").problem("unknown policy for CRDs", "Specify Skip, Create or CreateReplace.");
+        };
         return new UpgradeSettings(
                 options, flags, waits, crds, !settings.is("InPlaceUpdate", "chartNameChangeStrategy"));
     }

@@ -28,7 +28,7 @@ public record CrashTrial(int number, String fault, CrashTarget way, Duration del
             }
             plan.add(new CrashTrial(
                     plan.size() + 1,
-                    order.remove(order.size() - 1),
+                    order.removeLast(),
                     ways.get(plan.size() % ways.size()),
                     Duration.ofMillis(random.nextLong(LATEST.toMillis()))));
         }

@@ -121,7 +121,7 @@ final class BenchContainerClientCommand extends Benchmark {
         var answered = ops.stream()
                 .filter(op -> op.ok() || op.outcome() == Op.Outcome.FAIL)
                 .count();
-        var span = (ops.get(ops.size() - 1).ended() - ops.get(0).scheduled()) / 1e9;
+        var span = (ops.getLast().ended() - ops.get(0).scheduled()) / 1e9;
         var recovery = history.first(Finding.class).orElseThrow();
         var measured = recovery.measured().orElse(Duration.ZERO);
         var ledger = Ledger.of(history);

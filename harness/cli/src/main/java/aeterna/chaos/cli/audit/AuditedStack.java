@@ -84,16 +84,14 @@ record AuditedStack(StackFile file, Programs programs, Path directory) {
                 ChartCapabilities.ofTestbed().with(source.apiVersions()),
                 remote,
                 Optional.of(step.release().orElse(file.name())));
-        var files =
-                switch (source.kind()) {
-                    case MANIFESTS -> InputFiles.deployed(directory, source.path());
-                    case KUSTOMIZE ->
-                        search(SourceFormat.kustomizationIn(source.path()).orElse(source.path()));
-                    case HELM ->
-                        remote.isEmpty()
-                                ? search(source.path())
-                                : InputFiles.of(directory, List.copyOf(remote.keySet()), remote.keySet());
-                };
+        var files = switch (source.kind()) {
+            case MANIFESTS -> InputFiles.deployed(directory, source.path());
+            case KUSTOMIZE -> search(SourceFormat.kustomizationIn(source.path()).orElse(source.path()));
+            case HELM ->
+                remote.isEmpty()
+                        ? search(source.path())
+                        : InputFiles.of(directory, List.copyOf(remote.keySet()), remote.keySet());
+        };
         return new DeployedSource(files, renderer, Optional.of(namespace));
     }
 

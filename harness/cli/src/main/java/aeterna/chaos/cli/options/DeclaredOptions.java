@@ -37,13 +37,12 @@ public abstract class DeclaredOptions {
         var builder = OptionSpec.builder(form.name())
                 .description(option.help().replace("%", "%%"))
                 .paramLabel(form.label());
-        var typed =
-                switch (form.kind()) {
-                    case FLAG -> builder.type(Boolean.class).negatable(Boolean.parseBoolean(form.usual()));
-                    case TEXT -> builder.type(String.class);
-                    case LIST -> builder.type(List.class).auxiliaryTypes(String.class);
-                    case PAIRS -> builder.type(Map.class).auxiliaryTypes(String.class, String.class);
-                };
+        var typed = switch (form.kind()) {
+            case FLAG -> builder.type(Boolean.class).negatable(Boolean.parseBoolean(form.usual()));
+            case TEXT -> builder.type(String.class);
+            case LIST -> builder.type(List.class).auxiliaryTypes(String.class);
+            case PAIRS -> builder.type(Map.class).auxiliaryTypes(String.class, String.class);
+        };
         command.addOption(typed.build());
     }
 

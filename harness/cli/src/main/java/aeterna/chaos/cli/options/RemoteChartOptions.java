@@ -28,7 +28,7 @@ public final class RemoteChartOptions {
     /** The arguments that are remote charts. Refuses an option that applies to none. */
     public Map<String, RemoteChart> among(List<String> arguments) {
         var charts = new HashMap<String, RemoteChart>();
-        var last = arguments.isEmpty() ? "" : arguments.get(arguments.size() - 1);
+        var last = arguments.isEmpty() ? "" : arguments.getLast();
         for (var argument : arguments) {
             var isLast = argument.equals(last);
             var repository = Optional.ofNullable(repo).filter(any -> isLast);

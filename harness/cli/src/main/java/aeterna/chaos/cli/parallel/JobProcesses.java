@@ -63,7 +63,7 @@ final class JobProcesses implements AutoCloseable {
     private void onSignal() {
         stop();
         try {
-            var unused = over.await(ENDING.toSeconds(), TimeUnit.SECONDS);
+            var _ = over.await(ENDING.toSeconds(), TimeUnit.SECONDS);
         } catch (InterruptedException impossible) {
             Thread.currentThread().interrupt();
         }

@@ -119,7 +119,7 @@ public final class ParallelOptions {
     /** Makes a job end as after Ctrl-C when the process that started it is killed. */
     public void endWithParent() {
         if (parent != null) {
-            var unused = ProcessHandle.of(parent)
+            var _ = ProcessHandle.of(parent)
                     .map(ProcessHandle::onExit)
                     .orElse(CompletableFuture.completedFuture(null))
                     .thenRun(() -> Runtime.getRuntime().exit(ExitCode.INTERRUPTED));

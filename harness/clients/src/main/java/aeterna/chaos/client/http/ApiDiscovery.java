@@ -79,7 +79,7 @@ final class ApiDiscovery {
             caller.newRound();
             for (var call : calls()) {
                 if (call.role == CallRole.LIST || call.role == CallRole.CREATE) {
-                    var unused = caller.call(call);
+                    var _ = caller.call(call);
                 }
             }
             search(caller, CallRole.CHANGE);

@@ -41,7 +41,7 @@ final class ApiPass {
         round(caller, goesOn);
         if (loggedOut) {
             // The measured requests may not need the session, and so may not have noticed its end.
-            var unused = user.renewSession();
+            var _ = user.renewSession();
         }
         for (var round = 1; round < TRIES && calls.stream().anyMatch(this::open) && goesOn.getAsBoolean(); round++) {
             time.pause(PAUSE);
@@ -89,7 +89,7 @@ final class ApiPass {
         var evidence = all.stream()
                 .filter(result -> result.outcome() != CallOutcome.NOT_EXERCISED)
                 .toList();
-        return evidence.size() > 1 ? evidence.get(evidence.size() - 1) : unproven(all);
+        return evidence.size() > 1 ? evidence.getLast() : unproven(all);
     }
 
     private static OperationResult unproven(List<OperationResult> all) {

@@ -156,7 +156,7 @@ final class HttpConversation {
     }
 
     public HttpAnswer lastAnswer() {
-        return answers.isEmpty() ? HttpAnswer.NONE : answers.get(answers.size() - 1);
+        return answers.isEmpty() ? HttpAnswer.NONE : answers.getLast();
     }
 
     public RequestValues values() {

@@ -80,7 +80,7 @@ final class HttpLogin {
     /** Renews an old session in the background. That happens only after a success, so that it cannot hide the loss of the session. */
     synchronized void served(LoginAttempt session) {
         if (current.equals(Optional.of(session)) && used(session, 0.6)) {
-            var unused = next(true);
+            var _ = next(true);
         }
     }
 

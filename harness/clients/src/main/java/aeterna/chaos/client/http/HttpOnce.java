@@ -219,7 +219,7 @@ public final class HttpOnce implements AutoCloseable {
         return clients.computeIfAbsent(
                 List.of(within, connect),
                 // One timer for the whole call: timed reads and writes cost three system calls each instead of one.
-                unused -> http.newBuilder()
+                _ -> http.newBuilder()
                         .readTimeout(Duration.ZERO)
                         .writeTimeout(Duration.ZERO)
                         .connectTimeout(connect)

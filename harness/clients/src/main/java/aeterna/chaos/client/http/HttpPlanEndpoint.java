@@ -208,12 +208,11 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
 
     @Override
     public String describe(ClientOperation operation) {
-        var step =
-                switch (operation) {
-                    case READ -> Optional.<HttpStep>empty();
-                    case READ_KEY -> plan.read().map(HttpPlan.RecordRead::request);
-                    case WRITE, UNCHECKED_WRITE -> plan.write().stream().reduce((earlier, later) -> later);
-                };
+        var step = switch (operation) {
+            case READ -> Optional.<HttpStep>empty();
+            case READ_KEY -> plan.read().map(HttpPlan.RecordRead::request);
+            case WRITE, UNCHECKED_WRITE -> plan.write().stream().reduce((earlier, later) -> later);
+        };
         return transport.redaction().of(step.map(HttpStep::toString).orElseGet(plan::toString));
     }
 
@@ -359,7 +358,7 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
             if (sent.reply().outcome() != Op.Outcome.OK) {
                 return sent.reply();
             }
-            return baseline.mismatch(kind, steps.get(steps.size() - 1), sent)
+            return baseline.mismatch(kind, steps.getLast(), sent)
                     .map(Reply::unknown)
                     .orElse(sent.reply());
         }

@@ -189,7 +189,7 @@ public final class HttpPlanKeys {
                     "with 'write', 'read' is the one request that returns a written record",
                     "Move the other requests to the 'read' of a client without 'write'.");
         }
-        if (!read.isEmpty() && !read.get(read.size() - 1).saves().isEmpty()) {
+        if (!read.isEmpty() && !read.getLast().saves().isEmpty()) {
             throw client.problem(
                     READ, "no request follows the last one of 'read', so it cannot save a value", "Remove 'save'.");
         }

@@ -152,7 +152,7 @@ final class HttpRecords {
             time.at(time.nanos(), () -> {
                 if (lags.getAsBoolean()) {
                     time.at(time.nanos() + REPLICATION.toNanos(), () -> {
-                        var unused = lags.getAsBoolean();
+                        var _ = lags.getAsBoolean();
                     });
                 }
             });
@@ -201,7 +201,7 @@ final class HttpRecords {
         }
         if (reply.readResult() == Op.ReadResult.ABSENT) {
             // The read-back needs to know how the list has changed over time.
-            var unused = fullPage(answer, usual.inBaseline());
+            var _ = fullPage(answer, usual.inBaseline());
             return strangeAbsence(asked).map(Reply::fail).orElse(reply);
         }
         return reply.withError(asked.redacted(reply.error()));
@@ -211,7 +211,7 @@ final class HttpRecords {
     private Reply found(HttpConversation asked, String key) {
         var json = asked.lastAnswer().json();
         if (usual.inBaseline()) {
-            var unused = changedShape(AnswerKind.RECORD, AnswerTraits.withKeys(asked.lastAnswer(), json), asked);
+            var _ = changedShape(AnswerKind.RECORD, AnswerTraits.withKeys(asked.lastAnswer(), json), asked);
         }
         return changedFormat(asked, json)
                 .map(Reply::fail)

@@ -168,8 +168,7 @@ final class RecordChanges {
                 likeStates.add(field);
             }
             finalValue(field, readings)
-                    .ifPresent(goal ->
-                            follow(field, goal, mature.get(mature.size() - 1).age()));
+                    .ifPresent(goal -> follow(field, goal, mature.getLast().age()));
         }
         return moving.keySet().stream()
                 .filter(field -> !settled.containsKey(field) && !states.containsKey(field))

@@ -67,7 +67,7 @@ public final class RoutedRedisEndpoint implements CustomEndpoint {
                 return send(key, session -> session.write(key, within));
             }
 
-            /** The keys vary, so that the reads reach every shard. */
+            // The keys vary, so that the reads reach every shard.
             @Override
             public Reply read(Duration within) {
                 return readKey(UNUSED + reads.incrementAndGet(), within);

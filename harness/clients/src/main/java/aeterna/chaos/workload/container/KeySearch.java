@@ -50,7 +50,7 @@ final class KeySearch {
             var noted = process.ask(ClientProcess.FIND, key).handle((line, failure) -> note(key, line, failure));
             // A loop, because a chain of callbacks that are already complete would overflow the stack.
             if (!noted.isDone()) {
-                var unused = noted.thenRun(() -> next(process));
+                var _ = noted.thenRun(() -> next(process));
                 return;
             }
         }

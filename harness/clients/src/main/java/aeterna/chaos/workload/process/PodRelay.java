@@ -143,7 +143,7 @@ public final class PodRelay implements AutoCloseable {
 
         void linger() {
             try {
-                var unused = ended.await(LINGER_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = ended.await(LINGER_MILLIS, TimeUnit.MILLISECONDS);
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

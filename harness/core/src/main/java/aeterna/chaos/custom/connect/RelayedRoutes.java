@@ -107,7 +107,7 @@ final class RelayedRoutes implements Routes, AutoCloseable {
         closed = true;
         if (current != null) {
             // If this fails, the relay still ends with this process.
-            var unused = current.thenAccept(OpenRelay::close);
+            var _ = current.thenAccept(OpenRelay::close);
             current = null;
         }
     }

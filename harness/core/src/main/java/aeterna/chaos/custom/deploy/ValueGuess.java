@@ -58,7 +58,7 @@ record ValueGuess(List<String> path, JsonNode value) {
         known.forEach((path, present) -> {
             if (!stem.isEmpty()
                     && !path.isEmpty()
-                    && path.get(path.size() - 1).toLowerCase(Locale.ROOT).contains(stem)) {
+                    && path.getLast().toLowerCase(Locale.ROOT).contains(stem)) {
                 guesses.add(new ValueGuess(path, change));
                 guesses.add(new ValueGuess(path, after.isMissingNode() ? change : after));
             }

@@ -154,7 +154,7 @@ public final class VersionChange implements VersionStep {
                     new SourceSync(waits, from, to, source, stale).applyWithHooks(event);
                 }
                 deployed.add(installed);
-                if (source.ordered() && source.blocksNext() && !step.equals(steps.get(steps.size() - 1))) {
+                if (source.ordered() && source.blocksNext() && !step.equals(steps.getLast())) {
                     waits.untilReady(installed);
                 }
             }

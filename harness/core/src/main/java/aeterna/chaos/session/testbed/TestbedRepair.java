@@ -172,7 +172,7 @@ public final class TestbedRepair {
             }
             moves.accept("rebalancing pods across zones: " + moving.get());
             // The next scenario's steady checks detect a replacement pod that does not start.
-            var unused = unsteady(stack);
+            var _ = unsteady(stack);
         }
         return stack;
     }

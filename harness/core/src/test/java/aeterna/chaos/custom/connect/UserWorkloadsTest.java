@@ -46,7 +46,7 @@ class UserWorkloadsTest implements UserContainers {
             running++;
             var password = request.environment().getOrDefault("PASSWORD", "");
             listener.stderr(("login with " + password + "\n").getBytes(UTF_8));
-            if (request.command().get(request.command().size() - 1).contains("verify")) {
+            if (request.command().getLast().contains("verify")) {
                 listener.exited(0);
             }
             return new UserProgram.RunningProgram() {

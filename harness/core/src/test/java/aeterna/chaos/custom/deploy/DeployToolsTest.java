@@ -95,7 +95,7 @@ class DeployToolsTest {
 
         @Override
         public List<Rollout> rollouts(String namespace) {
-            if (!requests.isEmpty() && !requests.get(requests.size() - 1).equals("ready")) {
+            if (!requests.isEmpty() && !requests.getLast().equals("ready")) {
                 requests.add("ready");
             }
             return storedObjects.all.keySet().stream()

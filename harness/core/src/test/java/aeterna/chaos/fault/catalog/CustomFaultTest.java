@@ -244,6 +244,7 @@ class CustomFaultTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // The contract's tests are what is tested.
     void eachTestOfTheContractFailsForADefect() throws IOException {
         Map<String, Consumer<FaultContract>> tests = Map.of(
                 "early", FaultContract::onlyTheInjectionChangesTheCluster,

@@ -47,7 +47,7 @@ final class AmqpLink implements AutoCloseable {
     /** The driver's timeouts cover neither a whole request nor a blocked write, so the deadline closes the socket. */
     <T> T call(Duration within, Duration left, ChannelWork<T> work) throws IOException {
         var done = new CompletableFuture<Boolean>();
-        var unused = done.orTimeout(left.toNanos(), TimeUnit.NANOSECONDS).exceptionally(late -> {
+        var _ = done.orTimeout(left.toNanos(), TimeUnit.NANOSECONDS).exceptionally(late -> {
             IdleConnections.discard(socket);
             return false;
         });

@@ -27,7 +27,7 @@ record ConsumerGroup(KafkaSettings settings, String name) {
         var admin = settings.network().admin(settings.common(budget.left()));
         try {
             budget.await(admin.deleteConsumerGroups(List.of(name)).all());
-        } catch (GroupIdNotFoundException unused) {
+        } catch (GroupIdNotFoundException _) {
             // Nothing was committed.
         } catch (KafkaException failed) {
             throw new KafkaException("cannot delete the group '" + name + "'", failed);

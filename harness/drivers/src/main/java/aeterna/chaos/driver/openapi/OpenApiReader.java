@@ -60,7 +60,7 @@ public final class OpenApiReader implements ApiDocumentReader {
     private static OpenAPI parse(String name, String text) {
         if (ANCHOR.matcher(text).find()) {
             // This refuses aliases that the library would expand without end.
-            var unused = Yaml.parse(name, text);
+            var _ = Yaml.parse(name, text);
         }
         var options = new ParseOptions();
         options.setResolve(false);

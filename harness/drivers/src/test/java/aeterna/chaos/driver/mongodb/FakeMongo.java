@@ -77,17 +77,15 @@ final class FakeMongo {
     private Document answer(Document command) {
         var name = command.keySet().iterator().next().replaceAll("(?i)ismaster", "hello");
         commands.put(name, command);
-        var reply =
-                switch (name) {
-                    case "hello" ->
-                        Document.parse("{ismaster: true, maxWireVersion: 25, logicalSessionTimeoutMinutes: 30}");
-                    case "explain" -> Document.parse("{serverInfo: {host: 'db-0'}}");
-                    case "listCollections" ->
-                        Document.parse("{cursor: {id: {$numberLong: '0'}, ns: 'shop.c', firstBatch: [%s]}}"
-                                .formatted(keys.isEmpty() ? "" : "{name: 'chaos_write'}"));
-                    case "find" -> find(command);
-                    default -> Document.parse("{n: 1, nModified: 1}");
-                };
+        var reply = switch (name) {
+            case "hello" -> Document.parse("{ismaster: true, maxWireVersion: 25, logicalSessionTimeoutMinutes: 30}");
+            case "explain" -> Document.parse("{serverInfo: {host: 'db-0'}}");
+            case "listCollections" ->
+                Document.parse("{cursor: {id: {$numberLong: '0'}, ns: 'shop.c', firstBatch: [%s]}}"
+                        .formatted(keys.isEmpty() ? "" : "{name: 'chaos_write'}"));
+            case "find" -> find(command);
+            default -> Document.parse("{n: 1, nModified: 1}");
+        };
         reply.putIfAbsent("ok", 1);
         reply.putAll(
                 Document.parse(Objects.requireNonNullElse(nextReplies.remove(name), replies.getOrDefault(name, "{}"))));

@@ -69,12 +69,11 @@ record ExtensionFault(CustomFault custom, List<Target> targets, Arguments parame
 
     private BlastRadius resolve(Testbed testbed, Target target, RandomGenerator random) {
         var found = target.resolve(random);
-        var onNodes =
-                switch (custom.targets()) {
-                    case NODES, ZONES, NODE_SIDES -> true;
-                    case ANY_TARGET, SIDES -> found.pods().isEmpty();
-                    default -> false;
-                };
+        var onNodes = switch (custom.targets()) {
+            case NODES, ZONES, NODE_SIDES -> true;
+            case ANY_TARGET, SIDES -> found.pods().isEmpty();
+            default -> false;
+        };
         if (onNodes) {
             return TargetResolver.hit(testbed, TargetResolver.nodes(testbed, target, found));
         }

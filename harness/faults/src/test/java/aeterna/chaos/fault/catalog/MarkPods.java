@@ -66,12 +66,11 @@ public class MarkPods implements CustomFault {
     @Override
     public void inject(ClusterAccess cluster, Map<String, String> plan) {
         injected = true;
-        var count =
-                switch (plan.get("defect")) {
-                    case "no-op", "credulous" -> 0;
-                    case "partial", "unlinked" -> 1;
-                    default -> Integer.MAX_VALUE;
-                };
+        var count = switch (plan.get("defect")) {
+            case "no-op", "credulous" -> 0;
+            case "partial", "unlinked" -> 1;
+            default -> Integer.MAX_VALUE;
+        };
         pods(plan).limit(count).map(MarkPods::manifest).forEach(cluster::apply);
         if (plan.containsValue("unlinked")) {
             throw new NoClassDefFoundError("a library");

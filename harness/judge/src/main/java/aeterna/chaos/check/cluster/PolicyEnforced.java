@@ -48,7 +48,7 @@ public record PolicyEnforced() implements Promise {
         if (admitted.isEmpty()) {
             return Finding.of(this, Verdict.HELD, "all connection attempts were refused: " + attempts);
         }
-        var last = admitted.get(admitted.size() - 1);
+        var last = admitted.getLast();
         var excused = describe(last, history) + ", within " + NEW_POD.toSeconds() + " s of that pod becoming Ready";
         return looks.stream().noneMatch(look -> look.at() > last.at())
                 ? Finding.of(this, Verdict.VOID, excused + ", and no later attempt was made")
@@ -71,7 +71,7 @@ public record PolicyEnforced() implements Promise {
         if (states.isEmpty()) {
             return false;
         }
-        var now = states.get(states.size() - 1);
+        var now = states.getLast();
         var readySince = states.stream()
                 .filter(seen -> seen.ready() && seen.uid().equals(now.uid()) && seen.restarts() == now.restarts())
                 .mapToLong(Entry.PodSeen::at)

@@ -149,7 +149,7 @@ final class KeyCoverage {
     /** Whether the instance is a pod that was deleted, and not replaced under its name. */
     boolean deleted(String instance) {
         var seen = sightings(instance);
-        return !seen.isEmpty() && seen.get(seen.size() - 1).gone();
+        return !seen.isEmpty() && seen.getLast().gone();
     }
 
     private List<Entry.PodSeen> sightings(String instance) {

@@ -21,7 +21,7 @@ final class WitnessedWrites {
             return List.of();
         }
         var from = inPlace.get(0).at();
-        var until = inPlace.get(inPlace.size() - 1).began();
+        var until = inPlace.getLast().began();
         return Ledger.writes(history)
                 .filter(op -> op.outcome() != Op.Outcome.SHED && op.sent() > from && op.ended() < until)
                 .toList();

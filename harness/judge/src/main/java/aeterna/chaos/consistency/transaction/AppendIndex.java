@@ -25,7 +25,7 @@ public final class AppendIndex {
     /** @param siblings all values that the transaction appends to the key, in order */
     record ListAppend(int transaction, long value, List<Long> siblings) {
         boolean last() {
-            return siblings.get(siblings.size() - 1) == value;
+            return siblings.getLast() == value;
         }
     }
 

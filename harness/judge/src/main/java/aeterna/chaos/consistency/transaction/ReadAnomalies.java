@@ -84,7 +84,7 @@ final class ReadAnomalies {
 
     private void checkVersion(ListKey key, ListRead read, ListRead longest) {
         var values = read.values();
-        var last = values.isEmpty() ? null : key.appends().get(values.get(values.size() - 1));
+        var last = values.isEmpty() ? null : key.appends().get(values.getLast());
         if (last != null && last.transaction() != read.transaction() && !last.last()) {
             report(AnomalyType.G1B, last, read, "T2 read " + named(last.value(), key) + " without T1's next append");
         }

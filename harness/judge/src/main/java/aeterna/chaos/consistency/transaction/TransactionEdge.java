@@ -27,14 +27,13 @@ record TransactionEdge(int from, int to, EdgeType type, int key, long value, int
     ProofStep step(Map<Integer, Integer> members) {
         var earlier = TransactionProof.name(members.get(from));
         var later = TransactionProof.name(members.get(to));
-        var because =
-                switch (type) {
-                    case WW ->
-                        later + " appended to k" + key + " after " + earlier + "'s " + value + ", as "
-                                + TransactionProof.name(members.get(reader)) + "'s read shows";
-                    case WR -> later + " read " + earlier + "'s " + value + " in k" + key;
-                    case RW -> earlier + " read k" + key + " without " + later + "'s " + value;
-                };
+        var because = switch (type) {
+            case WW ->
+                later + " appended to k" + key + " after " + earlier + "'s " + value + ", as "
+                        + TransactionProof.name(members.get(reader)) + "'s read shows";
+            case WR -> later + " read " + earlier + "'s " + value + " in k" + key;
+            case RW -> earlier + " read k" + key + " without " + later + "'s " + value;
+        };
         return new ProofStep(members.get(from), members.get(to), type.name().toLowerCase(Locale.ROOT), because);
     }
 }

@@ -135,12 +135,12 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
 
     /** The last trial proved nothing even when repeated: more trials would only use up the budget. */
     private static boolean stuck(List<History> done) {
-        return !done.isEmpty() && done.get(done.size() - 1).repeatable();
+        return !done.isEmpty() && done.getLast().repeatable();
     }
 
     /** Whether another attempt follows those that this process has made at one trial. */
     public boolean repeats(List<History> attempts) {
-        var last = attempts.get(attempts.size() - 1);
+        var last = attempts.getLast();
         if (last.metShortageWith(ShortageResponse.LOWER)) {
             return true;
         }

@@ -61,7 +61,7 @@ public record Series(List<History> histories) {
 
     /** The latest expectation, because it may have been corrected before the run was resumed. */
     public Expectation expected() {
-        return histories.get(histories.size() - 1).began().setting().expected();
+        return histories.getLast().began().setting().expected();
     }
 
     /** The histories that count: all but those that were {@linkplain #repeated replaced}. */

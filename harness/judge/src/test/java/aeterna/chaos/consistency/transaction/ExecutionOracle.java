@@ -27,7 +27,7 @@ record ExecutionOracle(IsolationLevel level) {
     }
 
     private boolean search(List<Transaction> left, List<Map<Integer, List<Long>>> states, List<MicroOp> finalReads) {
-        var latest = states.get(states.size() - 1);
+        var latest = states.getLast();
         if (left.stream().noneMatch(Transaction::ok) && finalReads.stream().allMatch(read -> returns(latest, read))) {
             return true;
         }
@@ -44,7 +44,7 @@ record ExecutionOracle(IsolationLevel level) {
     }
 
     private boolean mayCommit(List<MicroOp> ops, List<Map<Integer, List<Long>>> states) {
-        var latest = states.get(states.size() - 1);
+        var latest = states.getLast();
         var reads = IntStream.range(0, ops.size())
                 .filter(index -> ops.get(index).reads())
                 .boxed()

@@ -113,12 +113,11 @@ public record GateResult(
     /** The result in one line. */
     @Override
     public String toString() {
-        var outcome =
-                switch (exitCode()) {
-                    case 0 -> "passed";
-                    case 1 -> "FAILED";
-                    default -> "UNPROVEN";
-                };
+        var outcome = switch (exitCode()) {
+            case 0 -> "passed";
+            case 1 -> "FAILED";
+            default -> "UNPROVEN";
+        };
         var compared =
                 times.stream().filter(time -> time.baselineMs().isPresent()).count();
         return outcome

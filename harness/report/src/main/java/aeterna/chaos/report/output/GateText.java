@@ -53,12 +53,11 @@ public record GateText(TextLayout layout) {
     }
 
     private List<String> outcome(int exitCode, String text) {
-        var style =
-                switch (exitCode) {
-                    case 0 -> TextStyle.GOOD;
-                    case 1 -> TextStyle.BAD;
-                    default -> TextStyle.WARNING;
-                };
+        var style = switch (exitCode) {
+            case 0 -> TextStyle.GOOD;
+            case 1 -> TextStyle.BAD;
+            default -> TextStyle.WARNING;
+        };
         return layout.paragraph("Gate " + text + ".").stream()
                 .map(line -> layout.styled(style, line))
                 .toList();

@@ -77,18 +77,16 @@ public record ResultText(TextLayout layout, boolean verbose) {
     }
 
     private String verdict(ExperimentResult result) {
-        var sign =
-                switch (result.verdict()) {
-                    case HELD -> result.asExpected() ? "✓" : "✗";
-                    case BROKEN -> "✗";
-                    case VOID -> result.asExpected() ? "-" : "?";
-                };
-        var style =
-                switch (result.verdict()) {
-                    case HELD -> result.asExpected() ? TextStyle.GOOD : TextStyle.BAD;
-                    case BROKEN -> result.asExpected() ? TextStyle.WARNING : TextStyle.BAD;
-                    case VOID -> result.asExpected() ? TextStyle.FAINT : TextStyle.WARNING;
-                };
+        var sign = switch (result.verdict()) {
+            case HELD -> result.asExpected() ? "✓" : "✗";
+            case BROKEN -> "✗";
+            case VOID -> result.asExpected() ? "-" : "?";
+        };
+        var style = switch (result.verdict()) {
+            case HELD -> result.asExpected() ? TextStyle.GOOD : TextStyle.BAD;
+            case BROKEN -> result.asExpected() ? TextStyle.WARNING : TextStyle.BAD;
+            case VOID -> result.asExpected() ? TextStyle.FAINT : TextStyle.WARNING;
+        };
         return layout.styled(style, StringUtils.rightPad(sign + " " + result.verdict(), VERDICT_WIDTH));
     }
 
@@ -112,12 +110,11 @@ public record ResultText(TextLayout layout, boolean verbose) {
     List<String> fix(FixTrial trial) {
         var shown = new FixRows(trial);
         var verdict = trial.repeat().map(history -> history.judged().verdict()).orElse(Verdict.VOID);
-        var style =
-                switch (verdict) {
-                    case HELD -> TextStyle.GOOD;
-                    case BROKEN -> TextStyle.BAD;
-                    case VOID -> TextStyle.WARNING;
-                };
+        var style = switch (verdict) {
+            case HELD -> TextStyle.GOOD;
+            case BROKEN -> TextStyle.BAD;
+            case VOID -> TextStyle.WARNING;
+        };
         var name = ExperimentResult.name(trial.broken().began().setting());
         var lines = new ArrayList<>(
                 layout.hanging(StringUtils.rightPad("→ FIX", VERDICT_WIDTH), style, name + ": " + shown.headline()));

@@ -99,13 +99,12 @@ record PodLanes(List<LaneDraft> lanes, int quiet, int more) {
             var state =
                     seen.gone() ? "gone" : seen.ready() ? "ready" : seen.node().isEmpty() ? "pending" : "unready";
             var where = seen.node().isEmpty() ? "" : " on " + seen.node();
-            var text =
-                    switch (state) {
-                        case "gone" -> "terminating or deleted";
-                        case "ready" -> "Ready" + where;
-                        case "pending" -> "Pending, not scheduled";
-                        default -> "not Ready" + where;
-                    };
+            var text = switch (state) {
+                case "gone" -> "terminating or deleted";
+                case "ready" -> "Ready" + where;
+                case "pending" -> "Pending, not scheduled";
+                default -> "not Ready" + where;
+            };
             var again = seen.restarts() - restarts;
             turn(
                     states,
@@ -127,7 +126,7 @@ record PodLanes(List<LaneDraft> lanes, int quiet, int more) {
         }
 
         private static void turn(List<Turn> turns, Turn next) {
-            var last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
+            var last = turns.isEmpty() ? null : turns.getLast();
             if (last == null || !last.state.equals(next.state) || !last.text.equals(next.text)) {
                 turns.add(next);
             }

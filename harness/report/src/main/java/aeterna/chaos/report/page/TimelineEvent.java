@@ -40,56 +40,62 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
         Map<String, String> last = new HashMap<>();
         var from = history.injectedAt().orElse(Long.MAX_VALUE);
         history.all(Entry.Timed.class).forEach(entry -> {
-            if (entry instanceof Entry.PodSeen pod) {
-                var before = pods.put(pod.pod(), pod);
-                if (before != null || pod.at() > from) {
-                    changed(before, pod, events);
+            switch (entry) {
+                case Entry.PodSeen pod -> {
+                    var before = pods.put(pod.pod(), pod);
+                    if (before != null || pod.at() > from) {
+                        changed(before, pod, events);
+                    }
                 }
-            } else if (entry instanceof Entry.Fact fact) {
-                events.add(new TimelineEvent(
-                        fact.at(),
-                        fact instanceof Entry.RoleChanged ? EventMark.ROLE : EventMark.OTHER,
-                        fact.source(),
-                        fact.subject(),
-                        fact.what()));
-            } else if (entry instanceof Entry.RouteSeen route) {
-                var what = route.ready().isEmpty() ? "no ready endpoints" : String.join(", ", route.ready());
-                if (last.put("route " + route.service(), what) != null) {
-                    events.add(new TimelineEvent(route.at(), EventMark.OTHER, "endpoints", route.label(), what));
+                case Entry.Fact fact ->
+                    events.add(new TimelineEvent(
+                            fact.at(),
+                            fact instanceof Entry.RoleChanged ? EventMark.ROLE : EventMark.OTHER,
+                            fact.source(),
+                            fact.subject(),
+                            fact.what()));
+                case Entry.RouteSeen route -> {
+                    var what = route.ready().isEmpty() ? "no ready endpoints" : String.join(", ", route.ready());
+                    if (last.put("route " + route.service(), what) != null) {
+                        events.add(new TimelineEvent(route.at(), EventMark.OTHER, "endpoints", route.label(), what));
+                    }
                 }
-            } else if (entry instanceof Entry.LockSeen lock) {
-                var what = lock.holder().isEmpty() ? "not held" : "held by " + lock.holder();
-                var before = last.put("lock " + lock.lock(), what);
-                if (before != null && !before.equals(what)) {
-                    events.add(new TimelineEvent(lock.at(), EventMark.ROLE, "lease", lock.lock(), what));
+                case Entry.LockSeen lock -> {
+                    var what = lock.holder().isEmpty() ? "not held" : "held by " + lock.holder();
+                    var before = last.put("lock " + lock.lock(), what);
+                    if (before != null && !before.equals(what)) {
+                        events.add(new TimelineEvent(lock.at(), EventMark.ROLE, "lease", lock.lock(), what));
+                    }
                 }
-            } else if (entry instanceof Entry.Looked look) {
-                // Only a changed result is shown: the wording may count seconds.
-                if (!(look.check() + look.steady()).equals(last.put("look", look.check() + look.steady()))) {
-                    var what = look.steady() ? "passed" : look.seen();
-                    events.add(
-                            new TimelineEvent(look.at(), EventMark.RUNNER, "steady-state check", look.check(), what));
+                case Entry.Looked look -> {
+                    // Only a changed result is shown: the wording may count seconds.
+                    if (!(look.check() + look.steady()).equals(last.put("look", look.check() + look.steady()))) {
+                        var what = look.steady() ? "passed" : look.seen();
+                        events.add(new TimelineEvent(
+                                look.at(), EventMark.RUNNER, "steady-state check", look.check(), what));
+                    }
                 }
-            } else if (entry instanceof Entry.Sighted sighted) {
-                var what = sighted.sighting().toString();
-                if (!what.equals(last.put("sighting", what))) {
-                    events.add(new TimelineEvent(sighted.at(), EventMark.RUNNER, "witness", "", what));
+                case Entry.Sighted sighted -> {
+                    var what = sighted.sighting().toString();
+                    if (!what.equals(last.put("sighting", what))) {
+                        events.add(new TimelineEvent(sighted.at(), EventMark.RUNNER, "witness", "", what));
+                    }
                 }
-            } else if (entry instanceof Entry.Injecting act) {
-                events.add(runner(
-                        act.at(), "fault injection started: " + history.began().fault()));
-            } else if (entry instanceof Entry.InjectionDone done) {
-                events.add(runner(done.at(), "fault injection completed"));
-            } else if (entry instanceof Entry.Served served) {
-                events.add(runner(served.at(), "service is stable for all clients"));
-            } else if (entry instanceof Entry.Healed healed) {
-                events.add(runner(healed.at(), history.scheduled() ? "schedule ended" : "fault removed"));
-            } else if (entry instanceof Entry.Redundant redundant) {
-                events.add(runner(redundant.at(), "full redundancy restored: all steady-state checks pass"));
-            } else if (entry instanceof Entry.Trouble trouble) {
-                events.add(new TimelineEvent(trouble.at(), EventMark.RUNNER, "error", trouble.where(), trouble.what()));
-            } else if (entry instanceof Entry.Voided voided) {
-                events.add(runner(voided.at(), "VOID: " + voided.because()));
+                case Entry.Injecting act ->
+                    events.add(runner(
+                            act.at(),
+                            "fault injection started: " + history.began().fault()));
+                case Entry.InjectionDone done -> events.add(runner(done.at(), "fault injection completed"));
+                case Entry.Served served -> events.add(runner(served.at(), "service is stable for all clients"));
+                case Entry.Healed healed ->
+                    events.add(runner(healed.at(), history.scheduled() ? "schedule ended" : "fault removed"));
+                case Entry.Redundant redundant ->
+                    events.add(runner(redundant.at(), "full redundancy restored: all steady-state checks pass"));
+                case Entry.Trouble trouble ->
+                    events.add(new TimelineEvent(
+                            trouble.at(), EventMark.RUNNER, "error", trouble.where(), trouble.what()));
+                case Entry.Voided voided -> events.add(runner(voided.at(), "VOID: " + voided.because()));
+                default -> {}
             }
         });
         history.all(RunEvent.class).flatMap(event -> of(event).stream()).forEach(events::add);
@@ -111,17 +117,18 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
     }
 
     private static Optional<TimelineEvent> of(RunEvent event) {
-        TimelineEvent shown = null;
-        if (event instanceof RunEvent.ActedAgain) {
-            shown = new TimelineEvent(event.at(), EventMark.ACT, "fault", "", "injected again");
-        } else if (event instanceof RunEvent.FaultStuck stuck) {
-            shown = new TimelineEvent(event.at(), EventMark.WARNING, "fault", "", "stuck: " + stuck.what());
-        } else if (event instanceof RunEvent.WatchLost lost) {
-            shown = new TimelineEvent(event.at(), EventMark.WARNING, "watch", lost.watch(), "lost: " + lost.why());
-        } else if (event instanceof RunEvent.WatchResumed resumed) {
-            shown = new TimelineEvent(event.at(), EventMark.WARNING, "watch", resumed.watch(), "resumed");
-        }
-        return Optional.ofNullable(shown);
+        return Optional.ofNullable(
+                switch (event) {
+                    case RunEvent.ActedAgain _ ->
+                        new TimelineEvent(event.at(), EventMark.ACT, "fault", "", "injected again");
+                    case RunEvent.FaultStuck stuck ->
+                        new TimelineEvent(event.at(), EventMark.WARNING, "fault", "", "stuck: " + stuck.what());
+                    case RunEvent.WatchLost lost ->
+                        new TimelineEvent(event.at(), EventMark.WARNING, "watch", lost.watch(), "lost: " + lost.why());
+                    case RunEvent.WatchResumed resumed ->
+                        new TimelineEvent(event.at(), EventMark.WARNING, "watch", resumed.watch(), "resumed");
+                    default -> null;
+                });
     }
 
     /** The steps of a schedule, and each change in what their witnesses saw. */
@@ -129,31 +136,31 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
         var events = new ArrayList<TimelineEvent>();
         var last = new HashMap<Integer, Observation.Extent>();
         history.all(StepEvent.class).forEach(event -> {
-            if (event instanceof StepEvent.StepBegan began) {
-                events.add(step(
-                        event,
-                        EventMark.ACT,
-                        began.fault() + ": "
-                                + FaultSection.words(began.planned().hit())));
-            } else if (event instanceof StepEvent.StepRemoved) {
-                events.add(step(event, EventMark.ACT, "removed"));
-            } else if (event instanceof StepEvent.StepSkipped skipped) {
-                events.add(step(event, EventMark.WARNING, skipped.because()));
-            } else if (event instanceof StepEvent.StepWaited waited) {
-                events.add(step(
-                        event,
-                        EventMark.RUNNER,
-                        (waited.happened() ? "saw " : "stopped waiting for ") + waited.event()));
-            } else if (event instanceof StepEvent.StepMissed missed) {
-                events.add(step(event, EventMark.WARNING, missed.because()));
-            } else if (event instanceof StepEvent.StepSighted look) {
-                var extent = look.sighting().ofTargets();
-                if (last.put(event.step(), extent) != extent) {
+            switch (event) {
+                case StepEvent.StepBegan began ->
+                    events.add(step(
+                            event,
+                            EventMark.ACT,
+                            began.fault() + ": "
+                                    + FaultSection.words(began.planned().hit())));
+                case StepEvent.StepRemoved _ -> events.add(step(event, EventMark.ACT, "removed"));
+                case StepEvent.StepSkipped skipped -> events.add(step(event, EventMark.WARNING, skipped.because()));
+                case StepEvent.StepWaited waited ->
                     events.add(step(
                             event,
                             EventMark.RUNNER,
-                            extent + ": " + look.sighting().what()));
+                            (waited.happened() ? "saw " : "stopped waiting for ") + waited.event()));
+                case StepEvent.StepMissed missed -> events.add(step(event, EventMark.WARNING, missed.because()));
+                case StepEvent.StepSighted look -> {
+                    var extent = look.sighting().ofTargets();
+                    if (last.put(event.step(), extent) != extent) {
+                        events.add(step(
+                                event,
+                                EventMark.RUNNER,
+                                extent + ": " + look.sighting().what()));
+                    }
                 }
+                default -> {}
             }
         });
         return events;

@@ -55,7 +55,7 @@ record TransactionFigure(Html page) {
                                 .max()
                                 .orElseThrow();
         var tops = new ArrayList<>(List.of(1));
-        boxes.forEach(box -> tops.add(tops.get(tops.size() - 1) + LINE * box.size() + PADDING + GAP));
+        boxes.forEach(box -> tops.add(tops.getLast() + LINE * box.size() + PADDING + GAP));
         page.raw(
                 "<div class=\"wide\"><svg class=\"proof\" role=\"img\" aria-label=\"The proof that the text below describes\" width=\""
                         + (width + 2 * DETOUR) + "\" height=\"" + (tops.get(boxes.size()) - GAP + 1) + "\">\n");

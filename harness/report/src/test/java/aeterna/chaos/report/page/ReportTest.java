@@ -284,7 +284,7 @@ class ReportTest {
             Files.write(run.history(), Arrays.copyOf(bytes, end));
             var report = Report.read(run);
             ReportFiles.write(report);
-            var last = report.histories().get(report.histories().size() - 1).judged();
+            var last = report.histories().getLast().judged();
             assertThat(last.verdict()).hasToString("VOID");
             assertThat(last.because()).startsWith("the history ends before the verdict, in the phase: ");
             assertThat(Files.readString(run.page())).contains("The history ends before the verdict, in the phase: ");

@@ -33,7 +33,7 @@ public final class LineInput extends InputStream {
             while (at == line.length) {
                 line = lines.take();
                 at = 0;
-                if (line == END) {
+                if (line.length == 0) {
                     lines.add(END);
                     return -1;
                 }

@@ -59,14 +59,13 @@ record MeshObject(String kind, String name, PodStatus victim, String action, Dur
     /** A manifest without an owner, for a dry run. */
     static String example(Removal how, PodStatus victim) {
         var name = "dry-run";
-        var object =
-                switch (how) {
-                    case KILL_ABRUPTLY -> kill(name, victim, List.of("any"));
-                    case ISOLATE -> cutOff(name, victim);
-                    case DELAY -> degrade(name, victim, Degradation.LATE_POD);
-                    case DROP -> degrade(name, victim, Degradation.LOSSY_POD);
-                    default -> throw new IllegalArgumentException("Chaos Mesh does not support " + how);
-                };
+        var object = switch (how) {
+            case KILL_ABRUPTLY -> kill(name, victim, List.of("any"));
+            case ISOLATE -> cutOff(name, victim);
+            case DELAY -> degrade(name, victim, Degradation.LATE_POD);
+            case DROP -> degrade(name, victim, Degradation.LOSSY_POD);
+            default -> throw new IllegalArgumentException("Chaos Mesh does not support " + how);
+        };
         return object.manifest("none", "");
     }
 

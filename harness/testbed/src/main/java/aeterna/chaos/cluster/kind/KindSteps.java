@@ -36,7 +36,7 @@ final class KindSteps implements AutoCloseable {
                 .filter(line -> line.regionMatches(true, 0, ERROR, 0, ERROR.length()))
                 .map(line -> line.substring(ERROR.length()).strip())
                 .collect(Collectors.joining("; "));
-        return !reasons.isEmpty() ? reasons : said.isEmpty() ? "no output" : said.get(said.size() - 1);
+        return !reasons.isEmpty() ? reasons : said.isEmpty() ? "no output" : said.getLast();
     }
 
     @Override

@@ -27,8 +27,6 @@ record PodCpu(JsonNode pods, JsonNode metrics, Instant now) {
     /** The default of its {@code --horizontal-pod-autoscaler-initial-readiness-delay}. */
     private static final Duration READINESS_DELAY = Duration.ofSeconds(30);
 
-    /** A duration as Go writes it, such as {@code 1m0.5s}. */
-
     /** Empty if no pod has metrics that the autoscaler accepts. */
     Optional<CpuUse> use(int target, double tolerance) {
         var counted = pods.path("items")

@@ -51,7 +51,7 @@ class RestObjectsTest {
                     writes.add(request.getMethod() + " " + path + " "
                             + request.getBody().utf8().replace('"', '\''));
                 }
-                int code = path.endsWith("login") && !codes.isEmpty() ? codes.remove(0) : 200;
+                int code = path.endsWith("login") && !codes.isEmpty() ? codes.removeFirst() : 200;
                 var body = code == 200
                         ? BODIES.get(path)
                         : "{'apiVersion':'v1','kind':'Status','message':'no','code':" + code + "}";

@@ -79,7 +79,7 @@ class NodeFallbackTest {
 
     @Test
     void upstreamsNodeStaysIfItWorks() {
-        assertThat(make(ImageMode.AUTO, unused -> {})).isSameAs(testbed);
+        assertThat(make(ImageMode.AUTO, _ -> {})).isSameAs(testbed);
         assertThat(tried).containsExactly(UPSTREAM);
         assertThat(told).isEmpty();
     }
@@ -135,10 +135,10 @@ class NodeFallbackTest {
     void aFailureIsRememberedUntilTheImagePasses() {
         make(ImageMode.AUTO, failing(exited));
         tried.clear();
-        make(ImageMode.AUTO, unused -> {});
+        make(ImageMode.AUTO, _ -> {});
         assertThat(told).last().asString().contains(UPSTREAM + " has failed on this machine");
-        make(ImageMode.REAL, unused -> {});
-        make(ImageMode.AUTO, unused -> {});
+        make(ImageMode.REAL, _ -> {});
+        make(ImageMode.AUTO, _ -> {});
         assertThat(tried).containsExactly(OURS, UPSTREAM, UPSTREAM);
         assertThat(new NodeImageResults(cache, "netops:2").passed(UPSTREAM)).isFalse();
     }
