@@ -86,7 +86,7 @@ public final class TestbedRepair {
         }
         tell.accept("the stack is not steady after the previous scenario: " + unsteady.get());
         if (ledger.size() > 0) {
-            tell.accept("the repair deletes the data of earlier experiments, so it is no longer checked");
+            tell.accept("the repair may delete the data of earlier experiments, so it is no longer checked");
             ledger.clear();
         }
         if (gone.isEmpty()) {
