@@ -69,12 +69,8 @@ test_workflows() {
   local version=v1.7.12
   local -x GOBIN=$home/target/actionlint-$version
   if [ ! -x "$GOBIN/actionlint" ]; then
-    if ! command -v go >/dev/null && may_install; then
-      apt_install golang-go ca-certificates
-      hash -r
-    fi
     if ! command -v go >/dev/null; then
-      say "NOT CHECKED: the example workflow, because Go is needed to build actionlint (on Debian: apt-get install golang-go)"
+      say "NOT CHECKED: the example workflow, because Go is needed to build actionlint"
       return
     fi
     CGO_ENABLED=0 go install "github.com/rhysd/actionlint/cmd/actionlint@$version" ||
