@@ -91,7 +91,7 @@ class ResidentBarmanTest(unittest.TestCase):
         )
         return done.returncode, done.stdout, done.stderr
 
-    def start(self, before: Callable[[], object] | None = None) -> tuple["subprocess.Popen[bytes]", int]:
+    def start(self, before: Callable[[], object] | None = None) -> tuple[subprocess.Popen[bytes], int]:
         """Returns the client and the first number that the command prints."""
         client = subprocess.Popen([self.client], env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, preexec_fn=before)
         self.enterContext(client)

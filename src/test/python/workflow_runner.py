@@ -67,7 +67,7 @@ class Job:
     environment: dict[str, str] = field(default_factory=dict)
     failing: str = ""  # The stand-in that fails, such as upload-artifact.
 
-    def execute(self, workflow: Path | None = None, name: str = "chaos") -> "Job":
+    def execute(self, workflow: Path | None = None, name: str = "chaos") -> Job:
         if workflow is None:
             workflow, self.inputs = WORKFLOW, ONE_FAULT | self.inputs
         self.run.artifacts.mkdir(parents=True, exist_ok=True)

@@ -96,7 +96,8 @@ def start_server(address: str, command: list[str], environment: dict[bytes, byte
                 (os.POSIX_SPAWN_OPEN, 1, os.devnull, os.O_WRONLY, 0),
                 (os.POSIX_SPAWN_DUP2, 1, 2),
             ],
-            setsid=True,
+            # Signals to the caller's process group must not reach the server. Some builds of Python lack setsid.
+            setpgroup=0,
             setsigmask=(),
             setsigdef=FORWARDED_SIGNALS,
         )
