@@ -4,7 +4,6 @@ go 1.27.0
 
 require (
 	github.com/alicebob/miniredis/v2 v2.41.0
-	github.com/google/uuid v1.6.0
 	github.com/jackc/pgx/v5 v5.14.1
 	github.com/prometheus/client_golang v1.25.0
 	github.com/redis/go-redis/v9 v9.24.1

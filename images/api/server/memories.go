@@ -9,8 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"aeterna.chaos/api/store"
 	"aeterna.chaos/api/vectors"
@@ -94,7 +93,7 @@ func (s *Server) addMemory(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	tenant := r.Header.Get("X-Tenant-ID")
-	id := uuid.NewString()
+	id := uuid.NewV4().String()
 	err := s.memories.Vectors.Upsert(r.Context(), id, wanted.Content,
 		map[string]string{"tenant": tenant, "layer": layer, "content": wanted.Content})
 	if err != nil {

@@ -38,7 +38,7 @@ func TestErrorsSayWhetherAnythingCanHaveBeenWritten(t *testing.T) {
 
 func TestWhatCannotBeAnIdIsNotAskedFor(t *testing.T) {
 	id := "0f8fad5b-d9cb-469f-a165-70867728950e"
-	if got := onlyUUIDs("default", id, "", strings.ReplaceAll(id, "-", "_"), id[1:]); got != id+","+id {
+	if got := onlyUUIDs("default", id, "", strings.ReplaceAll(id, "-", ""), strings.ReplaceAll(id, "-", "_"), id[1:]); got != id+","+id {
 		t.Errorf("got %q", got)
 	}
 }
