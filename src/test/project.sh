@@ -43,11 +43,17 @@ require_browser() {
   fi
 }
 
+# For a tool that cannot be installed. CI must not pass without its check.
+not_checked() {
+  say "NOT CHECKED: $1"
+  [ "${CI:-}" != true ] || exit 1
+}
+
 # The resident Barman of the stack, and the tests of the action: format, lint, types and tests. The tools are installed into target/.
 test_python() {
   local usable='import sys, ensurepip; sys.exit(sys.version_info < (3, 15))'
   if ! python3 -c "$usable" 2>/dev/null; then
-    say "NOT CHECKED: Python code, because python3 is not Python 3.15 or later with venv"
+    not_checked "Python code, because python3 is not Python 3.15 or later with venv"
     return
   fi
   (
@@ -70,7 +76,7 @@ test_workflows() {
   local -x GOBIN=$home/target/actionlint-$version
   if [ ! -x "$GOBIN/actionlint" ]; then
     if ! command -v go >/dev/null; then
-      say "NOT CHECKED: the example workflow, because Go is needed to build actionlint"
+      not_checked "the example workflow, because Go is needed to build actionlint"
       return
     fi
     CGO_ENABLED=0 go install "github.com/rhysd/actionlint/cmd/actionlint@$version" ||
