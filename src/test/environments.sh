@@ -7,6 +7,10 @@ began=$SECONDS
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
+# A launcher on the PATH calls itself by another name than its copy does, so another program hides it.
+ln -s "$(type -P false)" "$scratch/chaos"
+PATH=$scratch:$PATH
+
 # Prints the output of the commands in a checkout, with the given environment variables.
 # Suggested commands name the launcher by a path that works in the current directory, so each run starts in its checkout.
 answers() (
