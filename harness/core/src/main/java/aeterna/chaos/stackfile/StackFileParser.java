@@ -42,6 +42,7 @@ public final class StackFileParser {
             "upgrade",
             "seed",
             "smallTables",
+            "shrinkingTables",
             "expected",
             "clientTimeout");
 

@@ -120,7 +120,7 @@ public record RunGate(GatePolicy policy, Console console) {
                 .toList();
         // Further trials would not test what was left out.
         var lacksEvidence = untested.isEmpty()
-                && UpgradeComparison.unseededLocks(run.histories()).isEmpty()
+                && UpgradeComparison.unprovenMigration(run.histories()).isEmpty()
                 && result.worse().isEmpty()
                 && !result.unproven().isEmpty();
         var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();

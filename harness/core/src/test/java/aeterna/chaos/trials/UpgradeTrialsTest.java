@@ -33,7 +33,7 @@ class UpgradeTrialsTest implements TrialStage {
     private final StringBuilder order = new StringBuilder();
     private final Deque<String> nextUpgrades = new ArrayDeque<>();
     private final Deque<String> nextControls = new ArrayDeque<>();
-    private final List<Entry> locks = new ArrayList<>();
+    private final List<Entry> migrations = new ArrayList<>();
     private String kind = "Deployment";
     private long waitedMillis;
     private long controlWaitedMillis;
@@ -55,7 +55,7 @@ class UpgradeTrialsTest implements TrialStage {
                                 trial,
                                 nextUpgrades,
                                 (length, down) -> upgrades.upgraded(length, down, waitedMillis, kind)
-                                        .with(locks.toArray(Entry[]::new)))
+                                        .with(migrations.toArray(Entry[]::new)))
                         : attempt(
                                 controls,
                                 trial,
@@ -102,7 +102,7 @@ class UpgradeTrialsTest implements TrialStage {
     @ParameterizedTest
     @CsvSource({"UNKNOWN, 0/0, 3", "SMALL, 0/0, 0", "SEEDED, 2/2, 0", "SEEDED, 12/12, 1", "UNKNOWN, 12/12, 1"})
     void aLockedTableNeedsASeedUnlessItIsSmall(MigrationEvent.TableData data, String outcome, int exitCode) {
-        locks.add(new MigrationEvent.TableLocked(9, 1, 2, "orders", "ShareLock", "CREATE INDEX", false, "", data));
+        migrations.add(new MigrationEvent.TableLocked(9, 1, 2, "orders", "ShareLock", "CREATE INDEX", false, "", data));
         nextUpgrades.add(outcome);
         nextControls.add("0/0");
 
@@ -110,6 +110,18 @@ class UpgradeTrialsTest implements TrialStage {
 
         assertThat(result.exitCode()).isEqualTo(exitCode);
         assertThat(result.unproven().toString().contains("orders")).isEqualTo(data == MigrationEvent.TableData.UNKNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3", "false, 0"})
+    void anUndeclaredLossOfSeededRowsDoesNotPass(boolean undeclared, int exitCode) {
+        migrations.add(new MigrationEvent.RowsLost(9, "orders", 18_561, undeclared));
+        nextUpgrades.add("0/0");
+
+        var result = run(99);
+
+        assertThat(result.exitCode()).isEqualTo(exitCode);
+        assertThat(result.unproven().toString().contains("removed from orders")).isEqualTo(undeclared);
     }
 
     @Test

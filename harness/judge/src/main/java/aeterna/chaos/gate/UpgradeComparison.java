@@ -171,7 +171,7 @@ public final class UpgradeComparison {
                     .findFirst()
                     .ifPresent(length -> comparison.add(state(length), excess(length)));
         }
-        unseededLocks(series.histories())
+        unprovenMigration(series.histories())
                 .ifPresent(tables -> comparison.unproven.add(series.scenario() + ": " + tables));
         replaced().stream()
                 .filter(workload -> !workload.restartable())
@@ -182,8 +182,27 @@ public final class UpgradeComparison {
         return comparison;
     }
 
-    /** Why those attempts cannot prove an upgrade, however many follow; empty if they lock no table of unknown size. */
-    public static Optional<String> unseededLocks(List<History> attempts) {
+    /** Why those attempts cannot prove an upgrade, however many follow; empty if their migrations leave no doubt. */
+    public static Optional<String> unprovenMigration(List<History> attempts) {
+        return Stream.concat(lostSeed(attempts).stream(), unseededLocks(attempts).stream())
+                .reduce((loss, lock) -> loss + ". Also, " + lock);
+    }
+
+    /** A deletion may be intended, which only the release can say. */
+    private static Optional<String> lostSeed(List<History> attempts) {
+        var tables = proven(attempts)
+                .flatMap(history -> history.all(MigrationEvent.RowsLost.class))
+                .filter(MigrationEvent.RowsLost::unproven)
+                .map(MigrationEvent.RowsLost::table)
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("old rows were removed from " + Words.first(NAMED, tables)
+                        + ". If production may lose them too, list the table under 'shrinkingTables'")
+                .filter(any -> !tables.isEmpty());
+    }
+
+    private static Optional<String> unseededLocks(List<History> attempts) {
         var tables = proven(attempts)
                 .flatMap(history -> history.all(MigrationEvent.TableLocked.class))
                 .filter(MigrationEvent.TableLocked::unproven)

@@ -237,7 +237,7 @@ class HistoryFileTest {
                 .add(new ReleaseEvent.UpgradeBegan(10))
                 .add(new ReleaseEvent.RollbackBegan(11))
                 .add(new MigrationEvent.DataSeeded(1, seconds, Map.of("orders", 1_000L)))
-                .add(new MigrationEvent.RowsLost(11, "orders", 10))
+                .add(new MigrationEvent.RowsLost(11, "orders", 10, true))
                 .add(new MigrationEvent.TableLocked(
                         12,
                         10,

@@ -63,8 +63,12 @@ public sealed interface MigrationEvent extends Entry {
         }
     }
 
-    /** A table lost rows in the step that has just ended. */
-    record RowsLost(long at, String table, long rows) implements MigrationEvent {}
+    /**
+     * A table lost rows in the step that has just ended.
+     *
+     * @param unproven whether they may be seeded rows, and the release does not declare the loss
+     */
+    record RowsLost(long at, String table, long rows, boolean unproven) implements MigrationEvent {}
 
     /** The step that a moment belongs to: {@code the upgrade} or {@code the rollback}. */
     static String step(History history, long moment) {

@@ -14,9 +14,9 @@ class MigrationNotesTest {
     void aResultHasTheSeedTheLocksAndTheLossesOfEachStep() {
         var history = new Histories()
                 .add(new MigrationEvent.DataSeeded(1, Duration.ofSeconds(9), Map.of("orders", 2_000L, "buyers", 1L)))
-                .add(new MigrationEvent.RowsLost(2, "orders", 1_500))
+                .add(new MigrationEvent.RowsLost(2, "orders", 1_500, false))
                 .add(new ReleaseEvent.RollbackBegan(3))
-                .add(new MigrationEvent.RowsLost(4, "buyers", 1))
+                .add(new MigrationEvent.RowsLost(4, "buyers", 1, false))
                 .add(new MigrationEvent.TableLocked(
                         5, 2, 11_000_000_002L, "orders", "ShareLock", "", false, "", MigrationEvent.TableData.SEEDED))
                 .history();

@@ -53,6 +53,7 @@ final class UpgradeData {
                 namespaces(),
                 seeded,
                 release.file().oldData().smallTables(),
+                release.file().oldData().shrinkingTables(),
                 settings.clock());
     }
 

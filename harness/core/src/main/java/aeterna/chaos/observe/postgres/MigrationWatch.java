@@ -30,6 +30,7 @@ public final class MigrationWatch implements Observer {
     private final List<String> namespaces;
     private final Optional<SeededRows> seeded;
     private final List<String> smallTables;
+    private final List<String> shrinkingTables;
     private final Clock clock;
     private final List<WatchedDatabase> watched = new CopyOnWriteArrayList<>();
     private final Set<String> gaps = new ConcurrentSkipListSet<>();
@@ -56,11 +57,13 @@ public final class MigrationWatch implements Observer {
             List<String> namespaces,
             Optional<SeededRows> seeded,
             List<String> smallTables,
+            List<String> shrinkingTables,
             Clock clock) {
         this.testbed = testbed;
         this.namespaces = namespaces;
         this.seeded = seeded;
         this.smallTables = smallTables;
+        this.shrinkingTables = shrinkingTables;
         this.clock = clock;
         for (var database : Database.in(testbed, namespaces, (pod, why) -> gap("locks", pod, why))) {
             try {
@@ -157,7 +160,14 @@ public final class MigrationWatch implements Observer {
             var routine = one.first.withId(table.id()).filter(was -> one.beforeUpgrade.deletedFrom(was) > 0);
             var lost = Math.max(now.shrinkageOf(table), routine.isPresent() ? 0 : now.deletedFrom(table));
             if (lost > 0) {
-                recorder.record(new MigrationEvent.RowsLost(clock.nanos(), table.name(), lost));
+                // The clients may delete their own rows, so their table must have fewer than the seed added.
+                var ofSeed = seededRows(one.database, table.name())
+                        .filter(rows -> routine.isEmpty() || table.rows() - lost < rows);
+                recorder.record(new MigrationEvent.RowsLost(
+                        clock.nanos(),
+                        table.name(),
+                        lost,
+                        ofSeed.isPresent() && !lists(shrinkingTables, table.name())));
             }
         }
         one.latest = now;
@@ -190,13 +200,18 @@ public final class MigrationWatch implements Observer {
     }
 
     private MigrationEvent.TableData data(Database database, String table) {
-        var name = new SeededRows.TableName(database.name(), table);
-        if (seeded.filter(seed -> seed.rows().containsKey(name)).isPresent()) {
+        if (seededRows(database, table).isPresent()) {
             return MigrationEvent.TableData.SEEDED;
         }
-        return smallTables.contains(table) || smallTables.contains("public." + table)
-                ? MigrationEvent.TableData.SMALL
-                : MigrationEvent.TableData.UNKNOWN;
+        return lists(smallTables, table) ? MigrationEvent.TableData.SMALL : MigrationEvent.TableData.UNKNOWN;
+    }
+
+    private Optional<Long> seededRows(Database database, String table) {
+        return seeded.map(seed -> seed.rows().get(new SeededRows.TableName(database.name(), table)));
+    }
+
+    private static boolean lists(List<String> tables, String table) {
+        return tables.contains(table) || tables.contains("public." + table);
     }
 
     /** A testbed's pods have this machine's clock. */

@@ -42,6 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("large")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MigrationWatchTest {
+    /** A backend reports its counters when it ends, which may be after its client has. */
+    private static final String FLUSH = "; select pg_stat_force_next_flush()";
+
     private static final String ROWS = "insert into orders select n, n from generate_series(1, %d) n";
 
     private final Clock clock = Timekeeper.system();
@@ -49,6 +52,7 @@ class MigrationWatchTest {
     private LocalPostgres server;
     private Optional<SeededRows> seeded;
     private List<String> smallTables;
+    private List<String> shrinkingTables;
     private String warmUp;
 
     private final FakeWorld world = new FakeWorld() {
@@ -86,6 +90,7 @@ class MigrationWatchTest {
         entries.clear();
         seeded = Optional.empty();
         smallTables = List.of();
+        shrinkingTables = List.of();
         warmUp = "select count(*) from orders";
         server.sql("shop", "shop", """
                 drop schema if exists public cascade; create schema public authorization app; set role app;
@@ -98,8 +103,8 @@ class MigrationWatchTest {
     }
 
     private void upgrade(Testbed testbed, Runnable step) {
-        try (var watch =
-                new MigrationWatch(testbed, List.of("aeterna"), seeded, smallTables, clock).watch(entries::add)) {
+        try (var watch = new MigrationWatch(testbed, List.of("aeterna"), seeded, smallTables, shrinkingTables, clock)
+                .watch(entries::add)) {
             migrate(warmUp);
             watch.beforeFault(BlastRadius.none());
             step.run();
@@ -215,19 +220,44 @@ class MigrationWatchTest {
             40    | false | create table copy as table orders; drop table orders; alter table copy rename to orders | 0
             """)
     void lostRowsAreShown(int rows, boolean deletesRoutinely, String statements, long lost) throws IOException {
+        assumeCountersCanBeFlushed();
+        migrate(ROWS.formatted(rows) + FLUSH);
+        warmUp = (deletesRoutinely ? "delete from orders where id = 1" : warmUp) + FLUSH;
+
+        upgrade(statements + FLUSH);
+
+        assertThat(all(RowsLost.class).map(loss -> Map.entry(loss.table(), loss.rows())))
+                .isEqualTo(lost == 0 ? List.of() : List.of(Map.entry("orders", lost)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | buyers        | delete from orders where id = 7   | true
+            false | buyers        | drop table orders                 | true
+            false | public.orders | delete from orders where id = 7   | false
+            false | states        | delete from buyers                | false
+            true  | buyers        | delete from orders where id = 101 | false
+            true  | buyers        | delete from orders where id < 30  | true
+            """)
+    void aLossOfSeededRowsMustBeDeclared(boolean deletesRoutinely, String declared, String statements, boolean unproven)
+            throws IOException {
+        assumeCountersCanBeFlushed();
+        seeded = Optional.of(
+                SeededRows.of(world.testbed(), List.of("aeterna"), clock, () -> migrate(ROWS.formatted(40) + FLUSH)));
+        shrinkingTables = List.of(declared);
+        migrate("insert into buyers values (1); insert into orders select generate_series(100, 104)" + FLUSH);
+        warmUp = (deletesRoutinely ? "delete from orders where id = 100" : warmUp) + FLUSH;
+
+        upgrade(statements + FLUSH);
+
+        assertThat(all(RowsLost.class).map(RowsLost::unproven)).containsExactly(unproven);
+    }
+
+    private void assumeCountersCanBeFlushed() {
         assumeTrue(
                 server.sql("app", "shop", "select to_regproc('pg_stat_force_next_flush')")
                         .contains("flush"),
                 "needs PostgreSQL 15");
-        // A backend reports its counters when it ends, which may be after its client has.
-        var reported = "; select pg_stat_force_next_flush()";
-        migrate(ROWS.formatted(rows) + reported);
-        warmUp = (deletesRoutinely ? "delete from orders where id = 1" : warmUp) + reported;
-
-        upgrade(statements + reported);
-
-        assertThat(all(RowsLost.class).map(loss -> Map.entry(loss.table(), loss.rows())))
-                .isEqualTo(lost == 0 ? List.of() : List.of(Map.entry("orders", lost)));
     }
 
     @ParameterizedTest
