@@ -27,6 +27,7 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
      *
      * @param obstacle why no request could be generated; otherwise empty
      * @param requests the alternatives, the most promising first
+     * @param limits those of the fields in its body
      * @param fields the paths of the fields that a successful answer may have, such as {@code items.[].id}
      * @param requiredFields those that it must have
      */
@@ -35,6 +36,7 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
             String path,
             String obstacle,
             List<ApiRequest> requests,
+            List<ApiLimit> limits,
             List<String> fields,
             Set<String> requiredFields) {
 
@@ -79,7 +81,8 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
     /**
      * The templates of a request. They may have {@code ${letters}}, a {@link FreshValue}, or the name of a reference.
      *
-     * @param choice the one value of an enum that it sends with the required fields, such as {@code status=paid}; otherwise empty
+     * @param choice the one value in which it differs from the request with the required fields, such as {@code status=paid}; otherwise
+     *     empty
      * @param path with the query
      */
     public record ApiRequest(
@@ -90,6 +93,15 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
             Map<String, String> form,
             Map<String, String> headers,
             Map<String, RecordReference> references) {}
+
+    /**
+     * A limit of one field. Its requests are sent only if a release changes it, because extreme values can overflow an application's sums.
+     *
+     * @param rule the same in two documents only if they have the same limit
+     * @param within the request with the last value that it allows
+     * @param beyond the request with the first value that it refuses
+     */
+    public record ApiLimit(String rule, Optional<ApiRequest> within, ApiRequest beyond) {}
 
     /**
      * The id of a record that must exist.

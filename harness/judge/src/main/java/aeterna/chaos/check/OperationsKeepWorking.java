@@ -60,16 +60,16 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         for (var called :
                 List.of(inPlace, atEnd).stream().flatMap(Optional::stream).toList()) {
             for (var result : called.results()) {
-                // A record of the release has no read before the fault.
-                var hasWorked = worked(before, result)
-                        || inPlace.filter(pass -> worked(pass, result)).isPresent();
+                // A request about a record of the release has no equal before the fault.
+                var hasWorked = before.results().stream()
+                        .anyMatch(earlier -> earlier.operation().equals(result.operation())
+                                && earlier.outcome() == CallOutcome.WORKED);
                 if (result.outcome() == CallOutcome.WORKED || !hasWorked) {
                     continue;
                 }
                 // What the client's own requests have used up does not come back with the removal.
                 var cameBack = atEnd.filter(end -> worked(end, result)).isPresent();
-                var ambiguous = result.outcome() == CallOutcome.REFUSED
-                        || result.outcome() == CallOutcome.LACKED_OPTIONAL_FIELD;
+                var ambiguous = result.outcome() == CallOutcome.REFUSED || result.outcome() == CallOutcome.DIFFERED;
                 if (result.outcome() == CallOutcome.FAILED || (ambiguous && cameBack)) {
                     broken.add(new FailedCall(result, called.pass()));
                 } else if (result.outcome() == CallOutcome.REFUSED) {

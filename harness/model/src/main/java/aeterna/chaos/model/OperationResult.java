@@ -24,8 +24,8 @@ public record OperationResult(String operation, String variant, CallOutcome outc
         FAILED,
         /** Any other 4xx. The client's earlier requests may explain it, as with a unique constraint. */
         REFUSED,
-        /** The answer lacks an optional field, which may depend on the data. */
-        LACKED_OPTIONAL_FIELD,
+        /** The answer lacks an optional field, or shows another state. Other data or time may explain both. */
+        DIFFERED,
         /** It was not sent, or met a rate limit. It proves nothing. */
         NOT_EXERCISED,
         /** The pass ended before it had enough tries. */

@@ -133,6 +133,24 @@ class DocumentedApiTest {
         return run(experiment().inject(new Release(deploy).untilServed()));
     }
 
+    private void releaseHas(String document) throws IOException {
+        Files.writeString(folder.resolve("next.yaml"), document);
+        release = stackFile("next.yaml", "api").clients().get(0).api();
+    }
+
+    private void atRollback(Runnable change) {
+        rig.onStep = step -> {
+            if (step.endsWith(Phase.HEAL.label())) {
+                change.run();
+            }
+        };
+    }
+
+    private static void assertBrokenBy(History history, String said) {
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(operations(history).remarks()).map(Remark::text).anyMatch(text -> text.contains(said));
+    }
+
     private static Finding operations(History history) {
         return history.all(Finding.class)
                 .filter(finding -> finding.id().equals("operations"))
@@ -242,18 +260,106 @@ class DocumentedApiTest {
     @ParameterizedTest
     @CsvSource({"game, BROKEN", "none, HELD"})
     void theReferenceMustReadWhatOnlyTheReleaseCanCreate(String unreadable, Verdict verdict) throws IOException {
-        Files.writeString(folder.resolve("next.yaml"), shop.document.replace("[book, toy]", "[book, game]"));
-        release = stackFile("next.yaml", "api").clients().get(0).api();
-        rig.onStep = step -> {
-            if (step.endsWith(Phase.HEAL.label())) {
-                shop.unreadable = product -> product.path("kind").asString("").equals(unreadable);
-            }
-        };
+        releaseHas(shop.document.replace("[book, toy]", "[book, game]"));
+        atRollback(() ->
+                shop.unreadable = product -> product.path("kind").asString("").equals(unreadable));
 
         var history = upgrade(() -> {});
 
         assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
         assertThat(exercised(history).dropped()).containsExactly("'kind=toy' of POST /api/products");
+    }
+
+    @Test
+    void theReferenceMustReadWhatPassesOnlyTheReleasesLimits() throws IOException {
+        releaseHas(shop.document.replace("maxLength: 12", "maxLength: 30"));
+        atRollback(
+                () -> shop.unreadable = product -> product.get("sku").asString().length() > 12);
+
+        assertBrokenBy(upgrade(() -> {}), "that the release created with 13 characters in sku, after the rollback");
+    }
+
+    @Test
+    void theReleaseMustReadWhatPassedOnlyTheReferencesLimits() throws IOException {
+        releaseHas(shop.document.replace("maxLength: 12", "maxLength: 10"));
+
+        assertBrokenBy(
+                upgrade(() -> shop.unreadable =
+                        product -> product.get("sku").asString().length() > 10),
+                "created with 12 characters in sku, with the release");
+    }
+
+    @Test
+    void aLimitThatStaysIsNotApproached() throws IOException {
+        releaseHas(shop.document);
+
+        assertHeld(upgrade(() -> {}));
+        assertThat(shop.products.values())
+                .allMatch(product -> product.get("sku").asString().length() < 12);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'[book, toy]', '', BROKEN", "'[book, game]', '', HELD", "'[book, toy]', kind, HELD"})
+    void aRecordKeepsTheValuesThatWereSent(String kinds, String ignored, Verdict verdict) throws IOException {
+        client("shop.yaml\n    ignore: [" + ignored + "]", "api");
+        releaseHas(shop.document.replace("[book, toy]", kinds));
+
+        var history = upgrade(() -> shop.presentation = product -> {
+            if (product.path("kind").asString("").equals("toy")) {
+                product.put("kind", "game");
+            }
+        });
+
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
+        if (verdict == Verdict.BROKEN) {
+            assertBrokenBy(history, "'kind' was \"toy\", and is now \"game\"");
+        }
+    }
+
+    @Test
+    void theReferenceMustDeleteWhatTheReleaseCreated() throws IOException {
+        releaseHas(shop.document);
+
+        var history = upgrade(() -> {
+            var first = shop.lastId;
+            atRollback(() -> {
+                var last = shop.lastId;
+                shop.referenced = product ->
+                        product.get("id").asInt() > first && product.get("id").asInt() <= last;
+            });
+        });
+
+        assertBrokenBy(history, "DELETE /api/products/{id} of a record that the release created, after the rollback");
+    }
+
+    @Test
+    void recordsThatCanOnlyBeDeletedWhileTheyAreNewFailNothing() throws IOException {
+        releaseHas(shop.document);
+        shop.referenced = product -> product.get("id").asInt() < shop.lastId - 5;
+
+        assertHeld(upgrade(() -> {}));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Rating, BROKEN", "stars, HELD"})
+    void aFieldThatOnlyChangesItsSpellingIsStillPromised(String name, Verdict verdict) throws IOException {
+        releaseHas(shop.document.replace("rating:", name + ":"));
+
+        var history = upgrade(() -> shop.hiddenFields.add("rating"));
+
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
+        assertThat(history.all(Finding.class).filter(Finding::lostData)).isEmpty();
+        assertThat(exercised(history).dropped()).contains("'rating' of GET /api/products/{id}");
+    }
+
+    @Test
+    void aListThatGetsAnEnvelopeIsStillPromised() throws IOException {
+        var list = "{type: array, items: {$ref: \"#/components/schemas/Product\"}}";
+        releaseHas(shop.document.replace(list, "{properties: {results: " + list + "}}"));
+
+        assertBrokenBy(
+                upgrade(() -> shop.fail("GET /products", 200, "{\"results\": []}")),
+                "'[].id' has become 'results[].id'");
     }
 
     @Test
@@ -332,8 +438,7 @@ class DocumentedApiTest {
 
     @Test
     void whatTheReleasesFileDropsFailsNothing() throws IOException {
-        Files.writeString(folder.resolve("next.yaml"), withoutRatingAndInvitations());
-        release = stackFile("next.yaml", "api").clients().get(0).api();
+        releaseHas(withoutRatingAndInvitations());
         assertDropsFailNothing(shop.document);
     }
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import mockwebserver3.Dispatcher;
@@ -31,10 +32,16 @@ final class DocumentedShop extends Dispatcher {
     /** The products that the running version cannot read. */
     Predicate<ObjectNode> unreadable = _ -> false;
 
+    /** The products that the running version cannot delete. */
+    Predicate<ObjectNode> referenced = _ -> false;
+
+    /** What the running version does to a product before it shows it. */
+    Consumer<ObjectNode> presentation = _ -> {};
+
     boolean keepsOmittedName = true;
     String document = "";
     private final Set<String> tokens = new HashSet<>();
-    private int lastId;
+    int lastId;
 
     static MockResponse answer(int status, Object body) {
         return new MockResponse.Builder()
@@ -88,7 +95,10 @@ final class DocumentedShop extends Dispatcher {
                 products.containsKey(id) && unreadable.test(products.get(id))
                         ? answer(500, "cannot map the row")
                         : one(products.get(id));
-            case "DELETE /products/*" -> one(products.remove(id));
+            case "DELETE /products/*" ->
+                products.containsKey(id) && referenced.test(products.get(id))
+                        ? answer(409, "still referenced")
+                        : one(products.remove(id));
             case "POST /orders" -> {
                 if (!products.containsKey(body(request).path("product_id").asInt())) {
                     yield answer(400, "no such product");
@@ -140,6 +150,8 @@ final class DocumentedShop extends Dispatcher {
     }
 
     private ObjectNode shown(ObjectNode record) {
-        return record.deepCopy().remove(hiddenFields);
+        var copy = record.deepCopy();
+        presentation.accept(copy);
+        return copy.remove(hiddenFields);
     }
 }

@@ -11,11 +11,11 @@ import aeterna.chaos.model.OperationResult.CallOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,8 +43,20 @@ final class ApiCaller implements AutoCloseable {
      * The answer to one request.
      *
      * @param answer {@link HttpAnswer#NONE} if it was not sent, or got none
+     * @param beforeChange how the record looked before a successful change of it; otherwise {@link HttpAnswer#NONE}
      */
-    record SentCall(OperationResult result, HttpAnswer answer, boolean loggedOut) {
+    record SentCall(OperationResult result, HttpAnswer answer, HttpAnswer beforeChange, boolean loggedOut) {
+        SentCall(OperationResult result, HttpAnswer answer, boolean loggedOut) {
+            this(result, answer, HttpAnswer.NONE, loggedOut);
+        }
+
+        private SentCall as(CallOutcome outcome) {
+            return new SentCall(
+                    new OperationResult(result.operation(), result.variant(), outcome, result.text()),
+                    answer,
+                    loggedOut);
+        }
+
         boolean worked() {
             return result.outcome() == CallOutcome.WORKED;
         }
@@ -77,31 +89,25 @@ final class ApiCaller implements AutoCloseable {
         round = new KnownRecords();
     }
 
-    /** @param check judges a successful answer */
-    SentCall call(ApiCall call, Function<HttpAnswer, OperationResult> check) {
+    SentCall call(ApiCall call) {
         if (call.pinned.isPresent()) {
-            var sent = send(call, call.pinned.get(), check);
+            var sent = callOn(call, call.pinned.get());
             // The record may have expired, and no other one can take its place.
-            return sent.answer().status() / 100 == 4
-                    ? new SentCall(
-                            call.result(CallOutcome.NOT_EXERCISED, sent.result().text()),
-                            sent.answer(),
-                            sent.loggedOut())
-                    : sent;
+            return call.operation.safe() && sent.answer().status() / 100 == 4
+                    ? sent.as(CallOutcome.NOT_EXERCISED)
+                    // A change is pinned only if it has just worked for an older record, so no earlier request explains
+                    // a refusal.
+                    : sent.result().outcome() == CallOutcome.REFUSED ? sent.as(CallOutcome.FAILED) : sent;
         }
         if (call.role == CallRole.DELETE) {
-            return send(call, withRecordToDelete(call), check);
+            return callOn(call, withSpareRecord(call));
         }
         if (!call.operation.safe() || call.request.references().isEmpty()) {
-            return send(call, round, check);
+            return callOn(call, round);
         }
         // An old record shows more, but it may have expired, or be in another state.
-        var old = send(call, kept, check);
-        return old.worked() || old.answer().status() >= 500 ? old : send(call, round, check);
-    }
-
-    SentCall call(ApiCall call) {
-        return call(call, any -> call.result(CallOutcome.WORKED, ""));
+        var old = callOn(call, kept);
+        return old.worked() || old.answer().status() >= 500 ? old : callOn(call, round);
     }
 
     /** Reads a kept record. */
@@ -109,19 +115,14 @@ final class ApiCaller implements AutoCloseable {
         return callOn(call, kept);
     }
 
-    /** What it creates enters those records. */
-    SentCall callOn(ApiCall call, KnownRecords records) {
-        return send(call, records, any -> call.result(CallOutcome.WORKED, ""));
-    }
-
-    /** Other records may refer to those of the round, and later requests need them. */
-    private KnownRecords withRecordToDelete(ApiCall deletion) {
-        var collection = deletion.subject().orElseThrow().getValue().collection();
+    /** The round's records, with a new one for that request. Other records may refer to those of the round, and later requests need them. */
+    KnownRecords withSpareRecord(ApiCall call) {
+        var collection = call.subject().orElseThrow().getValue().collection();
         var records = round.without(collection);
         creations.stream()
                 .filter(creation -> creation.operation.route().equals(collection))
                 .findFirst()
-                .ifPresent(creation -> send(creation, records, any -> creation.result(CallOutcome.WORKED, "")));
+                .ifPresent(creation -> callOn(creation, records));
         return records;
     }
 
@@ -155,7 +156,8 @@ final class ApiCaller implements AutoCloseable {
                         .or(() -> Optional.of(reference.example()).filter(example -> !example.isEmpty()));
     }
 
-    private SentCall send(ApiCall call, KnownRecords records, Function<HttpAnswer, OperationResult> check) {
+    /** What it creates enters those records. */
+    SentCall callOn(ApiCall call, KnownRecords records) {
         var values = ids(call, records);
         var missing = new ArrayList<>(call.request.references().keySet());
         missing.removeAll(values.keySet());
@@ -172,29 +174,24 @@ final class ApiCaller implements AutoCloseable {
             return new SentCall(call.result(failure(answer), sent.reply().error()), answer, sent.loggedOut());
         }
         if (call.role == CallRole.CREATE) {
-            records.created(call.operation.route(), answer, freshFields(call, key, values));
+            records.created(call.operation.route(), answer, sentFields(call, key, values));
         } else if (call.role == CallRole.LIST && !call.request.optionalFields()) {
             records.listed(call.operation.route(), answer);
         }
-        var result = check.apply(answer);
-        if (call.role == CallRole.CHANGE && call.subject().isPresent()) {
-            var before = records.changed(call.subject().get().getValue().collection(), answer);
-            // A change below the record, such as an action, answers with something else.
-            if (call.operation.route().endsWith("*") && result.outcome() == CallOutcome.WORKED) {
-                result = call.compareTexts(before, answer);
-            }
-        }
-        return new SentCall(result, answer, false);
+        var before = call.role == CallRole.CHANGE && call.answersWithRecord()
+                ? records.changed(call.subject().orElseThrow().getValue().collection(), answer)
+                : HttpAnswer.NONE;
+        return new SentCall(call.result(CallOutcome.WORKED, ""), answer, before, false);
     }
 
-    /** The fields at the top of a JSON body that are new in each request. */
-    private static Map<String, KnownRecords.SentValue> freshFields(
-            ApiCall call, String key, Map<String, String> values) {
+    private static KnownRecords.SentFields sentFields(ApiCall call, String key, Map<String, String> values) {
+        var names = new HashSet<>(call.request.form().keySet());
         UnaryOperator<String> filled = template -> Placeholder.fill(template, key, values, (_, value) -> value);
         var fields = new HashMap<String, KnownRecords.SentValue>();
         try {
             var body = JsonMapper.shared()
                     .readTree(filled.apply(call.request.body().orElse("{}")));
+            names.addAll(body.propertyNames());
             Stream.concat(
                             Stream.of(Placeholder.LETTERS.toString()),
                             Stream.of(FreshValue.values()).map(FreshValue::template))
@@ -207,7 +204,7 @@ final class ApiCaller implements AutoCloseable {
         } catch (JacksonException _) {
             // An id with a quote in it leaves only the answer to name the record.
         }
-        return fields;
+        return new KnownRecords.SentFields(names, fields);
     }
 
     private HttpStep step(ApiCall call) {

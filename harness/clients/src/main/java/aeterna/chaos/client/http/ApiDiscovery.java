@@ -95,7 +95,6 @@ final class ApiDiscovery {
                 confirm(caller);
             }
         }
-        working.forEach(ApiCall::endLearning);
         return !harmed;
     }
 
@@ -276,7 +275,7 @@ final class ApiDiscovery {
             requireUninterrupted();
             var sent = caller.call(call);
             if (sent.worked()) {
-                call.learnFields(sent.answer());
+                call.baseline.learn(sent);
             } else {
                 working.remove(call);
                 creations.remove(call);

@@ -41,6 +41,7 @@ final class ApiEndpoint implements ForwardingEndpoint, CustomEndpoint {
         this.client = client;
         calls = new HttpApiCalls(
                 client,
+                ignored,
                 (discovery, changes, presenceOnly, time) -> kinds = new GeneratedRecords(
                                 client,
                                 discovery,

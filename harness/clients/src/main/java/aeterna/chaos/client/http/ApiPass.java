@@ -62,12 +62,13 @@ final class ApiPass {
                 .anyMatch(call -> open(call) && !call.request.references().isEmpty());
         for (var call : calls) {
             var prepares = needsRecords
+                    && call.pinned.isEmpty()
                     && call.role.compareTo(CallRole.CHANGE) <= 0
                     && changes.objection(call).isEmpty();
             if ((open(call) || prepares) && goesOn.getAsBoolean()) {
-                var sent = caller.call(call, answer -> call.compare(answer, changes.unpromised(call.operation)));
+                var sent = caller.call(call);
                 ApiDiscovery.requireUninterrupted();
-                tries.get(call).add(sent.result());
+                tries.get(call).add(sent.worked() ? call.baseline.judge(sent, changes) : sent.result());
                 loggedOut |= sent.loggedOut();
             }
         }

@@ -5,10 +5,8 @@ import aeterna.chaos.client.ApiDescription;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.ExpectedAnswer;
 import aeterna.chaos.client.Timeouts;
-import aeterna.chaos.client.http.ApiScope.CallRole;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.OperationResult;
-import aeterna.chaos.model.OperationResult.CallOutcome;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** Calls the operations of a document with the headers and the session of an HTTP client. */
 final class HttpApiCalls implements ApiCalls {
@@ -26,6 +23,7 @@ final class HttpApiCalls implements ApiCalls {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final HttpPlanEndpoint client;
+    private final List<String> ignored;
     private final RecordPlanner records;
 
     /** They stay known, because a later experiment has old records to lose. */
@@ -40,7 +38,9 @@ final class HttpApiCalls implements ApiCalls {
                 throws InterruptedException;
     }
 
-    HttpApiCalls(HttpPlanEndpoint client, RecordPlanner records) {
+    /** @param ignored the fields whose values the stack file exempts */
+    HttpApiCalls(HttpPlanEndpoint client, List<String> ignored, RecordPlanner records) {
+        this.ignored = ignored;
         this.client = client;
         this.records = records;
     }
@@ -57,8 +57,15 @@ final class HttpApiCalls implements ApiCalls {
                     "the client '" + client + "' cannot log in after it has called its operations: " + error,
                     "List those that change its user under 'openapi.skip'.");
         });
-        var changes = new ApiChanges(api);
+        var changes = new ApiChanges(api, ignored);
         release.ifPresent(later -> compare(later, changes));
+        var calls = new ArrayList<>(discovery.calls());
+        var exchanged = new ExchangedRecords(discovery, changes, time);
+        if (release.isPresent()) {
+            try (var caller = discovery.caller(client.timeout())) {
+                calls.addAll(exchanged.writeAsReference(caller));
+            }
+        }
         if (checksData) {
             records.plan(
                     discovery,
@@ -67,7 +74,6 @@ final class HttpApiCalls implements ApiCalls {
                     time);
         }
         return new WorkingCalls() {
-            private final List<ApiCall> calls = new ArrayList<>(discovery.calls());
             private boolean writesAsRelease = release.isPresent();
 
             @Override
@@ -79,38 +85,14 @@ final class HttpApiCalls implements ApiCalls {
             public List<OperationResult> again(BooleanSupplier wanted) throws InterruptedException {
                 var document = compare(release.orElse(source), changes);
                 try (var caller = discovery.caller(Timeouts.longer(PATIENCE, client.timeout()))) {
-                    var results = new ArrayList<>(new ApiPass(calls, changes, client.user(), time).run(caller, wanted));
+                    calls.addAll(exchanged.changesOfNewRecords(caller, wanted));
+                    var results = new ApiPass(calls, changes, client.user(), time).run(caller, wanted);
                     if (writesAsRelease) {
                         writesAsRelease = false;
-                        var reads = readsOfNewRecords(caller, document.orElse(api), wanted);
-                        reads.forEach(read -> results.add(read.result(CallOutcome.WORKED, "")));
-                        calls.addAll(reads);
+                        calls.addAll(exchanged.writeAsRelease(caller, document.orElse(api), wanted));
                     }
                     return results;
                 }
-            }
-
-            // The reference must be able to read these records after the rollback.
-            private List<ApiCall> readsOfNewRecords(ApiCaller caller, ApiDescription document, BooleanSupplier wanted)
-                    throws InterruptedException {
-                var offered = calls.stream()
-                        .filter(call -> changes.objection(call).isEmpty())
-                        .toList();
-                var variants = new RecordVariants(caller, discovery.kept(), offered);
-                var plain = offered.stream()
-                        .filter(call ->
-                                call.role == CallRole.CREATE && call.variant().isEmpty());
-                var reads = new ArrayList<ApiCall>();
-                var began = time.nanos();
-                for (var creation : Stream.concat(plain, discovery.choices(document).stream())
-                        .toList()) {
-                    if (changes.objection(creation).isEmpty()
-                            && wanted.getAsBoolean()
-                            && time.since(began).compareTo(PATIENCE) < 0) {
-                        reads.addAll(variants.readsOf(creation, "that the release created"));
-                    }
-                }
-                return reads;
             }
 
             @Override

@@ -45,7 +45,7 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
     /** Whether its records come from an OpenAPI document. It then shares the session of the client's own endpoint. */
     private final boolean generated;
 
-    private final Optional<ApiCalls> apiCalls = Optional.of(new HttpApiCalls(this, HttpApiCalls.RecordPlanner.NONE));
+    private final Optional<ApiCalls> apiCalls;
     private volatile boolean proven;
 
     /** Present from the end of the baseline until the clients close. */
@@ -87,6 +87,8 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
                 ? Optional.of(new HttpRecords(plan, usual, saved, Timeouts.longer(READ_BACK, deadline), time))
                 : Optional.empty();
         readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions(), time, usual));
+        var ignored = plan.read().map(HttpPlan.RecordRead::ignored).orElse(List.of());
+        apiCalls = Optional.of(new HttpApiCalls(this, ignored, HttpApiCalls.RecordPlanner.NONE));
     }
 
     /**

@@ -4,8 +4,8 @@ import aeterna.chaos.client.ApiDescription.RecordReference;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -13,28 +13,40 @@ import java.util.stream.Stream;
 final class KnownRecords {
     private static final Pattern LAST_SEGMENT = Pattern.compile("([^/?#]+)/?(?:[?#].*)?$");
 
-    private final Map<String, HttpAnswer> created = new HashMap<>();
+    private final Map<String, CreatedRecord> created = new HashMap<>();
     private final Map<String, HttpAnswer> listed = new HashMap<>();
-
-    private final Map<String, Map<String, SentValue>> sent = new HashMap<>();
-
-    /** The last answer to a creation or a change of each created record. */
-    private final Map<String, HttpAnswer> latest = new HashMap<>();
 
     /** A field of a creation whose value no other record has. */
     record SentValue(String text, String template) {}
 
+    /**
+     * The fields at the top of a creation's body.
+     *
+     * @param fresh those that are new in each request
+     */
+    record SentFields(Set<String> names, Map<String, SentValue> fresh) {}
+
+    /** @param latest the answer to its creation, or to its last change */
+    private record CreatedRecord(SentFields sent, HttpAnswer answer, HttpAnswer latest) {}
+
     /** The first one stays, because records below it may exist already. */
-    void created(String collection, HttpAnswer answer, Map<String, SentValue> fields) {
-        if (created.putIfAbsent(collection, answer) == null) {
-            sent.put(collection, fields);
-            latest.put(collection, answer);
-        }
+    void created(String collection, HttpAnswer answer, SentFields sent) {
+        created.putIfAbsent(collection, new CreatedRecord(sent, answer, answer));
     }
 
     /** Returns the answer that showed the record before that change. */
     HttpAnswer changed(String collection, HttpAnswer answer) {
-        return Objects.requireNonNullElse(latest.put(collection, answer), HttpAnswer.NONE);
+        var before = record(collection).map(CreatedRecord::latest).orElse(HttpAnswer.NONE);
+        created.computeIfPresent(collection, (_, known) -> new CreatedRecord(known.sent(), known.answer(), answer));
+        return before;
+    }
+
+    Set<String> sentNames(String collection) {
+        return record(collection).map(known -> known.sent().names()).orElse(Set.of());
+    }
+
+    private Optional<CreatedRecord> record(String collection) {
+        return Optional.ofNullable(created.get(collection));
     }
 
     void listed(String collection, HttpAnswer answer) {
@@ -46,27 +58,28 @@ final class KnownRecords {
         var copy = new KnownRecords();
         copy.created.putAll(created);
         copy.listed.putAll(listed);
-        copy.sent.putAll(sent);
         copy.created.remove(collection);
-        copy.sent.remove(collection);
         return copy;
     }
 
     Optional<String> createdId(RecordReference reference) {
         return idCapture(reference)
-                .flatMap(capture -> capture.from(created.get(reference.collection())))
+                .flatMap(capture ->
+                        capture.from(created.get(reference.collection()).answer()))
                 .or(() -> sentId(reference).map(SentValue::text));
     }
 
     /** The id that the client chose itself, which an answer need not repeat. */
     Optional<SentValue> sentId(RecordReference reference) {
-        var fields = sent.getOrDefault(reference.collection(), Map.of());
+        var fields = record(reference.collection())
+                .map(known -> known.sent().fresh())
+                .orElse(Map.of());
         return idFields(reference).filter(fields::containsKey).map(fields::get).findFirst();
     }
 
     /** Where the answer to a creation has the id. Only a known envelope is opened, because a nested record's id names another record. */
     Optional<Capture> idCapture(RecordReference reference) {
-        return Optional.ofNullable(created.get(reference.collection())).flatMap(answer -> {
+        return record(reference.collection()).map(CreatedRecord::answer).flatMap(answer -> {
             var json = answer.json();
             var envelope = json.size() == 1 ? "$.*" : "$.data";
             return Stream.of(

@@ -53,8 +53,12 @@ final class RecordFields {
     record RecordField(int index, String path, boolean written) {
         /** Whether its name says that it has the record's state. Nothing else tells a numeric code from a counter. */
         boolean isNamedState() {
-            return STATE.matcher(path).matches();
+            return namesState(path);
         }
+    }
+
+    static boolean namesState(String path) {
+        return STATE.matcher(path).matches();
     }
 
     RecordFields(HttpPlan plan) {
@@ -217,7 +221,7 @@ final class RecordFields {
     }
 
     /** A cache and a database spell the same number or time differently. */
-    private static String canonical(String text) {
+    static String canonical(String text) {
         if (DECIMAL.matcher(text).matches()) {
             return new BigDecimal(text).stripTrailingZeros().toPlainString();
         }

@@ -32,13 +32,20 @@ record RecordVariants(ApiCaller caller, KnownRecords kept, List<ApiCall> calls) 
                             .filter(subject -> subject.getValue().collection().equals(route))
                             .isPresent()) {
                 var pinned = read.pinnedTo(records, "of a record " + origin + " " + shape);
-                var sent = caller.call(pinned);
-                if (sent.worked()) {
-                    pinned.learnFields(sent.answer());
+                // The second read shows which values change by themselves.
+                if (learns(pinned) && learns(pinned)) {
                     reads.add(pinned);
                 }
             }
         }
         return reads;
+    }
+
+    private boolean learns(ApiCall read) {
+        var sent = caller.call(read);
+        if (sent.worked()) {
+            read.baseline.learn(sent);
+        }
+        return sent.worked();
     }
 }

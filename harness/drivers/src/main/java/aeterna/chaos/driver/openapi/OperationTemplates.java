@@ -3,10 +3,11 @@ package aeterna.chaos.driver.openapi;
 import static aeterna.chaos.driver.openapi.DocumentParts.entries;
 import static aeterna.chaos.driver.openapi.DocumentParts.items;
 
-import aeterna.chaos.client.ApiDescription;
+import aeterna.chaos.client.ApiDescription.ApiLimit;
 import aeterna.chaos.client.ApiDescription.ApiOperation;
 import aeterna.chaos.client.ApiDescription.ApiRequest;
 import aeterna.chaos.client.ApiDescription.RecordReference;
+import aeterna.chaos.driver.openapi.BodyVariants.FieldValue;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.PathItem;
@@ -77,6 +78,7 @@ final class OperationTemplates {
         item.readOperationsMap().forEach((method, operation) -> {
             var fields = PromisedFields.NONE;
             var requests = List.<ApiRequest>of();
+            var limits = List.<ApiLimit>of();
             var obstacle = "";
             try {
                 var answer = answer(operation);
@@ -87,11 +89,14 @@ final class OperationTemplates {
                         .isPresent()) {
                     throw new CannotGenerate("its answer is a stream");
                 }
-                requests = new OperationSource(method.name(), path, parameters(item, operation), operation).requests();
+                var source = new OperationSource(method.name(), path, parameters(item, operation), operation);
+                requests = source.requests();
+                limits = source.limits();
             } catch (CannotGenerate impossible) {
                 obstacle = impossible.getMessage();
             }
-            operations.add(new ApiOperation(method.name(), path, obstacle, requests, fields.all(), fields.required()));
+            operations.add(
+                    new ApiOperation(method.name(), path, obstacle, requests, limits, fields.all(), fields.required()));
         });
         return operations;
     }
@@ -169,12 +174,19 @@ final class OperationTemplates {
             }
             return Stream.concat(
                             requests.values().stream(),
-                            choices().map(choice -> request(false, ValueStyle.GENERATED, Optional.of(choice))))
+                            variants().flatMap(BodyVariants::choices).map(this::with))
                     .toList();
         }
 
-        /** Each value of each enum in the body of a POST, with the name of its field. */
-        private Stream<Map.Entry<String, JsonNode>> choices() {
+        List<ApiLimit> limits() {
+            return variants()
+                    .flatMap(BodyVariants::limits)
+                    .map(limit -> new ApiLimit(limit.rule(), limit.within().map(this::with), with(limit.beyond())))
+                    .toList();
+        }
+
+        /** Only a POST with a JSON object has any. */
+        private Stream<BodyVariants> variants() {
             return body
                     .filter(_ -> method.equals("POST"))
                     .map(RequestBody::getContent)
@@ -182,27 +194,14 @@ final class OperationTemplates {
                     .stream()
                     .map(type -> parts.shape(type.getValue().getSchema()))
                     .filter(shape -> shape.type().equals("object"))
-                    .flatMap(shape -> shape.properties().entrySet().stream())
-                    .filter(field -> !Boolean.TRUE.equals(field.getValue().getReadOnly()))
-                    .flatMap(field -> values(field.getValue()).map(value -> Map.entry(field.getKey(), value)))
-                    .limit(ApiDescription.MOST_CHOICES);
+                    .map(shape -> new BodyVariants(shape, parts));
         }
 
-        private Stream<JsonNode> values(Schema<?> field) {
-            try {
-                var values = parts.shape(field)
-                        .choices()
-                        .flatMap(choice -> RequestData.literal(choice).stream())
-                        .filter(JsonNode::isValueNode)
-                        .distinct()
-                        .toList();
-                return values.size() > 1 ? values.stream() : Stream.empty();
-            } catch (CannotGenerate _) {
-                return Stream.empty();
-            }
+        private ApiRequest with(FieldValue choice) {
+            return request(false, ValueStyle.GENERATED, Optional.of(choice));
         }
 
-        private ApiRequest request(boolean optional, ValueStyle style, Optional<Map.Entry<String, JsonNode>> choice) {
+        private ApiRequest request(boolean optional, ValueStyle style, Optional<FieldValue> choice) {
             var data = new RequestData(parts, this::collection, optional, style != ValueStyle.GENERATED);
             var target = PATH_PARAMETER
                     .matcher(path)
@@ -229,7 +228,7 @@ final class OperationTemplates {
             var content = body.map(RequestBody::getContent).orElseGet(Content::new);
             var json = DocumentParts.json(content);
             var tree = json.map(type -> content(data, type.getValue(), style));
-            choice.ifPresent(one -> tree.orElseThrow().asObject().set(one.getKey(), one.getValue()));
+            choice.ifPresent(one -> one.setIn(tree.orElseThrow().asObject()));
             var text = tree.map(JsonMapper.shared()::writeValueAsString);
             json.ifPresent(type -> headers.put("Content-Type", type.getKey().replace("*/*", "application/json")));
             if (json.isEmpty() && content.containsKey(FORM)) {
@@ -239,8 +238,7 @@ final class OperationTemplates {
                 throw new CannotGenerate(
                         "its body is " + content.keySet().iterator().next());
             }
-            var chosen = choice.map(one -> one.getKey() + "=" + one.getValue().asString())
-                    .orElse("");
+            var chosen = choice.map(FieldValue::described).orElse("");
             return new ApiRequest(optional, chosen, target + query, text, form, headers, data.references());
         }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ScalarValues {
     private static final String LETTERS = Placeholder.LETTERS.toString();
     private static final String SAMPLE_KEY = "sample";
-    private static final int LONGEST = 4096;
+    static final int LONGEST = 4096;
     private static final BigDecimal LARGEST_NUMBER = BigDecimal.valueOf(2_000_000_000);
 
     /** A record that expires soon would look lost. */
@@ -43,13 +43,7 @@ final class ScalarValues {
         return Stream.concat(
                         formatted(name.toLowerCase(Locale.ROOT), shape.format()).stream(),
                         Stream.of(
-                                LETTERS
-                                        + "a"
-                                                .repeat(Math.max(
-                                                        0,
-                                                        shortest
-                                                                - sample(LETTERS)
-                                                                        .length())),
+                                padded(LETTERS, shortest),
                                 FreshValue.WORD.template(),
                                 FreshValue.CODE.template(),
                                 FreshValue.NUMBER.template(),
@@ -63,6 +57,23 @@ final class ScalarValues {
                     return sample.length() >= shortest && sample.length() <= longest && matches.test(sample);
                 })
                 .findFirst();
+    }
+
+    /** The usual text of a field if that is short enough, at exactly that length. */
+    static String textOfLength(String name, SchemaShape shape, int length) {
+        return padded(
+                text(name, shape)
+                        .filter(usual -> sample(usual).length() <= length)
+                        .orElse(""),
+                length);
+    }
+
+    /** The letters are added to the part that is new in each request, so that an address stays one. */
+    private static String padded(String template, int length) {
+        var at = template.indexOf('}') + 1;
+        return template.substring(0, at)
+                + "a".repeat(Math.max(0, length - sample(template).length()))
+                + template.substring(at);
     }
 
     private static String sample(String template) {
@@ -103,16 +114,30 @@ final class ScalarValues {
                 });
     }
 
+    /** The smallest difference between two generated numbers. */
+    static BigDecimal unit(SchemaShape shape) {
+        return shape.type().equals("integer") ? BigDecimal.ONE : new BigDecimal("0.01");
+    }
+
+    static Optional<BigDecimal> least(SchemaShape shape) {
+        return shape.find(Schema::getExclusiveMinimumValue)
+                .or(() -> shape.find(Schema::getMinimum).filter(any -> shape.is(Schema::getExclusiveMinimum)))
+                .map(unit(shape)::add)
+                .or(() -> shape.find(Schema::getMinimum));
+    }
+
+    static Optional<BigDecimal> most(SchemaShape shape) {
+        return shape.find(Schema::getExclusiveMaximumValue)
+                .or(() -> shape.find(Schema::getMaximum).filter(any -> shape.is(Schema::getExclusiveMaximum)))
+                .map(limit -> limit.subtract(unit(shape)))
+                .or(() -> shape.find(Schema::getMaximum));
+    }
+
     /** The text of a JSON number, or its placeholder. */
     static String number(String name, SchemaShape shape) {
         var step = shape.find(Schema::getMultipleOf).filter(one -> one.signum() > 0);
-        var least = shape.find(Schema::getExclusiveMinimumValue)
-                .or(() -> shape.find(Schema::getMinimum).filter(any -> shape.is(Schema::getExclusiveMinimum)));
-        var most = shape.find(Schema::getExclusiveMaximumValue)
-                .or(() -> shape.find(Schema::getMaximum).filter(any -> shape.is(Schema::getExclusiveMaximum)));
-        var unit = shape.type().equals("integer") ? BigDecimal.ONE : new BigDecimal("0.01");
-        var low = least.map(unit::add).or(() -> shape.find(Schema::getMinimum));
-        var high = most.map(limit -> limit.subtract(unit)).or(() -> shape.find(Schema::getMaximum));
+        var low = least(shape);
+        var high = most(shape);
         if (UNIQUE_NUMBER.matcher(name).matches()
                 && step.isEmpty()
                 && high.filter(limit -> limit.compareTo(LARGEST_NUMBER) < 0).isEmpty()) {

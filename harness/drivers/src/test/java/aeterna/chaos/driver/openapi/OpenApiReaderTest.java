@@ -75,6 +75,24 @@ class OpenApiReaderTest {
     }
 
     @Test
+    void eachLimitHasARequestOnBothSides() {
+        var limits = posting("3.1.0", """
+                        {required: [code], properties: {code: {type: string, maxLength: 9},
+                            year: {anyOf: [{type: integer, minimum: 1450.0, exclusiveMaximum: 2101}, {type: 'null'}]}}}""").limits();
+
+        assertThat(limits)
+                .map(limit ->
+                        limit.within().flatMap(ApiDescription.ApiRequest::body).orElse("") + " "
+                                + limit.beyond().body().orElseThrow())
+                .map(bodies -> bodies.replace("\"", "").replace("${WORD}", "W"))
+                .containsExactly(
+                        " {}",
+                        "{code:Wa} {code:Waa}",
+                        "{code:W,year:1450} {code:W,year:1449}",
+                        "{code:W,year:2100} {code:W,year:2101}");
+    }
+
+    @Test
     void optionalFieldsAndExamplesAreFurtherRequests() {
         var requests = posting("3.0.3", """
                         {required: [currency], properties: {currency: {type: string, example: EUR}, product: {type: integer},
