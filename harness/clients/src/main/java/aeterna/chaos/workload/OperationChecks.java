@@ -4,17 +4,21 @@ import aeterna.chaos.client.ApiCalls.WorkingCalls;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
 import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.OperationResult.CallPass;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Calls the operations of a client's OpenAPI document before the fault, before its removal, and at the end. Continuous calls would
@@ -50,6 +54,7 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
         private final Recorder recorder;
         private final AtomicLong requests = new AtomicLong();
         private final AtomicBoolean lastBegun = new AtomicBoolean();
+        private volatile BooleanSupplier examinedAlready = () -> false;
         private volatile boolean calling;
         private volatile boolean closed;
 
@@ -76,10 +81,21 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
             call(CallPass.BEFORE_REMOVAL);
         }
 
+        /** A release that was examined and then not rolled back has nothing new to show. */
+        @Override
+        public void follow(Supplier<History> history) {
+            examinedAlready = () -> history.get().isUpgrade()
+                    && history.get().first(ReleaseEvent.RollbackBegan.class).isEmpty()
+                    && history.get()
+                            .all(OperationsCalled.class)
+                            .anyMatch(called -> called.pass() == CallPass.BEFORE_REMOVAL
+                                    && called.origin().equals(endpoint.clientOrigin()));
+        }
+
         /** The last pass runs in the background, because it may take longer than one attempt to read back. */
         @Override
         public List<Entry.ReadBack> readBack() {
-            if (recorder.judgesTiming() && !lastBegun.getAndSet(true)) {
+            if (recorder.judgesTiming() && !lastBegun.getAndSet(true) && !examinedAlready.getAsBoolean()) {
                 calling = true;
                 time.at(time.nanos(), this::callAtEnd);
             }

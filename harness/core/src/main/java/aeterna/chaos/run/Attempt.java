@@ -339,6 +339,7 @@ final class Attempt {
                 ? kind != Hold.Kind.ONE_SHOT
                 : kind == Hold.Kind.UNTIL_SERVED && recorder.servedAgain()) {
             clients.beforeRemoval();
+            course.examined();
         }
     }
 

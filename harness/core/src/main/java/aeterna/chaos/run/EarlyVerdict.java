@@ -1,5 +1,6 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.check.UsedUpRateLimits;
 import aeterna.chaos.model.Entry;
@@ -23,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Judges the time limits during the attempt: reports a certain miss at once, and says when to stop waiting. */
+/** Judges promises during the attempt: reports a certain miss at once, and says when to stop waiting. */
 final class EarlyVerdict {
     /** A recovery is awaited for this many times its limit. */
     private static final int TIMES_THE_LIMIT = 3;
@@ -49,6 +50,7 @@ final class EarlyVerdict {
     /** When it became certain that the stack is not healthy in time. */
     private volatile OptionalLong unhealthyAt = OptionalLong.empty();
 
+    private volatile boolean foundViolation;
     private volatile boolean ended;
 
     /** Only the runner's thread uses these two. */
@@ -74,7 +76,19 @@ final class EarlyVerdict {
 
     /** Whether a promise is certainly BROKEN, and the expectation accepts no BROKEN result. */
     boolean failed() {
-        return !missed.isEmpty() && !expected.metBy(Verdict.BROKEN);
+        return (foundViolation || !missed.isEmpty()) && !expected.metBy(Verdict.BROKEN);
+    }
+
+    /** Judges what the clients found in a release: lost data, or operations that keep failing. No rollback can undo that result. */
+    void judgeRelease() {
+        experiment.judge(notes.endingAt(time.nanos())).findings().stream()
+                .filter(finding -> finding.verdict() == Verdict.BROKEN)
+                .filter(finding -> finding.lostData() || finding.id().equals(ImplicitChecks.OPERATIONS))
+                .findFirst()
+                .ifPresent(finding -> {
+                    foundViolation = true;
+                    progress.report("already BROKEN: " + finding.because());
+                });
     }
 
     void end() {

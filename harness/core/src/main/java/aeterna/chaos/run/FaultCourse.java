@@ -30,6 +30,9 @@ interface FaultCourse {
     /** The state that the fault brought about is about to end, or the clients are about to stop. */
     default void beforeEnd() throws InterruptedException {}
 
+    /** The clients have examined the stack with the fault in place. */
+    default void examined() {}
+
     /** Takes the steps of the removal that are under test themselves, and so are not in the journal. */
     default void remove() throws Exception {}
 

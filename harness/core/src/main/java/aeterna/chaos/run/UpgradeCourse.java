@@ -57,6 +57,11 @@ record UpgradeCourse(
     }
 
     @Override
+    public void examined() {
+        early.judgeRelease();
+    }
+
+    @Override
     public void remove() throws Exception {
         if (experiment.hold().kind() == Hold.Kind.ONE_SHOT) {
             return;

@@ -30,7 +30,7 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
 
     @Override
     public String id() {
-        return "operations";
+        return ImplicitChecks.OPERATIONS;
     }
 
     @Override
@@ -52,9 +52,10 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         var client = "client " + before.origin();
         var inPlace = pass(history, before.origin(), CallPass.BEFORE_REMOVAL);
         var atEnd = pass(history, before.origin(), CallPass.AT_END);
-        if (atEnd.isEmpty()
-                || (inPlace.isEmpty()
-                        && history.first(ReleaseEvent.RollbackBegan.class).isPresent())) {
+        var complete = history.first(ReleaseEvent.RollbackBegan.class).isPresent()
+                ? inPlace.isPresent() && atEnd.isPresent()
+                : atEnd.isPresent() || (inPlace.isPresent() && history.isUpgrade());
+        if (!complete) {
             doubts.add(client + " did not finish calling its operations after the fault");
         }
         for (var called :

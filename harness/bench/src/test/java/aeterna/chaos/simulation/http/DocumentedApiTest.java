@@ -20,6 +20,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.LedgerEvent.OperationsCalled;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
@@ -224,6 +225,21 @@ class DocumentedApiTest {
 
         assertThat(history.healedAt()).isEmpty();
         assertThat(operations(history).because()).contains("POST /api/products").doesNotContain("DELETE", "PUT");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, noDataLoss", "false, operations"})
+    void aReleaseThatIsCertainlyBrokenIsNotRolledBack(boolean losesData, String broken) {
+        var history = run(experiment()
+                .promise(Promises.redundantAgainWithin(Duration.ofMinutes(1)))
+                .inject(new Release(losesData ? () -> shop.orders.keySet().removeIf(id -> id % 20 == 0) : () -> shop.fail("GET /report", 500, ""))
+                        .untilServed()));
+
+        assertThat(history.healedAt()).isEmpty();
+        assertThat(history.all(Finding.class).filter(finding -> finding.verdict() == Verdict.BROKEN))
+                .map(Finding::id)
+                .containsExactly(broken);
+        assertThat(history.all(OperationsCalled.class)).hasSize(2);
     }
 
     @Test
