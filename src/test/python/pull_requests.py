@@ -115,7 +115,8 @@ def build_base_images() -> None:
     for name, install in (("python", python), ("java", java)):
         if run("docker", "images", "--quiet", f"pull-requests/{name}:1"):
             continue
-        base = run(CHAOS, "images", "--image-source=offline", "base").split()[2]
+        # A first build prints its progress before the image's line.
+        base = next(word for word in run(CHAOS, "images", "--image-source=offline", "base").split() if "/base:" in word)
         with tempfile.TemporaryDirectory() as scratch:
             install(Path(scratch, "runtime"))
             dockerfile = f"FROM {base}\nCOPY runtime /opt/runtime\nENV PATH=/opt/runtime/bin:/usr/bin:/bin\n"
