@@ -10,6 +10,8 @@ import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import org.apache.commons.lang3.ObjectUtils;
 
 /** The least time in which a gate can pass an upgrade: one installation, the baseline, and each step with its observation. */
 public final class UpgradeFloor {
@@ -33,14 +35,16 @@ public final class UpgradeFloor {
 
     private static Duration of(History upgrade) {
         var judging = upgrade.began().judging();
-        var observation = upgrade.all(Finding.class)
+        var limit = upgrade.all(Finding.class)
                 .filter(finding -> PromiseIds.covers("recoveryTime", finding.id()))
                 .flatMap(finding -> finding.limit().stream())
-                .reduce(judging.quiet(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+                .reduce(Duration.ZERO, ObjectUtils::max);
         var forward = upgrade.first(Entry.InjectionDone.class).orElseThrow().at()
                 - upgrade.injectedAt().orElseThrow();
         var back = upgrade.healedAt().orElseThrow()
                 - upgrade.first(ReleaseEvent.RollbackBegan.class).orElseThrow().at();
-        return judging.baseline().plus(observation.multipliedBy(2)).plusNanos(forward + back);
+        return LongStream.of(forward, back)
+                .mapToObj(step -> ObjectUtils.max(limit, judging.quiet().plusNanos(step)))
+                .reduce(judging.baseline(), Duration::plus);
     }
 }

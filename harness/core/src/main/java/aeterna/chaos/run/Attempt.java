@@ -387,7 +387,7 @@ final class Attempt {
 
     /** Requests that are in flight when the clients seem to have recovered may still fail. */
     private boolean recoveredForCertain() {
-        if (clients.recovered(lastEvent, seemedRecovered)) {
+        if (clients.recovered(course.requested(lastEvent), lastEvent, seemedRecovered)) {
             return clients.decided(seemedRecovered) && clients.served(landedAt);
         }
         seemedRecovered = time.nanos();
@@ -449,7 +449,15 @@ final class Attempt {
         if (abandoned()) {
             return;
         }
-        steps.endedAt(new FinalObservation(experiment, time, recorder, guard, clients, steadiness, this::givesUp)
+        steps.endedAt(new FinalObservation(
+                        experiment,
+                        time,
+                        recorder,
+                        guard,
+                        clients,
+                        steadiness,
+                        this::givesUp,
+                        course.requested(lastEvent))
                 .untilQuiet(lastEvent));
     }
 

@@ -6,32 +6,24 @@ import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.http.HttpProtocol;
-import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.custom.connect.ClientSecrets;
 import aeterna.chaos.fakes.FakeFault;
 import aeterna.chaos.fakes.FakeTestbed;
+import aeterna.chaos.fakes.FakeUpgrade;
 import aeterna.chaos.fakes.Rig;
-import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.parts.PreparedFault;
-import aeterna.chaos.fault.parts.PreparedUpgrade;
-import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Exercised;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
-import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.Witness;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;
-import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.random.RandomGenerator;
 import javax.net.ServerSocketFactory;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.AfterEach;
@@ -131,7 +122,7 @@ class DocumentedApiTest {
     }
 
     private History upgrade(Runnable deploy) {
-        return run(experiment().inject(new Release(deploy).untilServed()));
+        return run(experiment().inject(release(deploy).untilServed()));
     }
 
     private void releaseHas(String document) throws IOException {
@@ -232,7 +223,10 @@ class DocumentedApiTest {
     void aReleaseThatIsCertainlyBrokenIsNotRolledBack(boolean losesData, String broken) {
         var history = run(experiment()
                 .promise(Promises.redundantAgainWithin(Duration.ofMinutes(1)))
-                .inject(new Release(losesData ? () -> shop.orders.keySet().removeIf(id -> id % 20 == 0) : () -> shop.fail("GET /report", 500, ""))
+                .inject(release(
+                                losesData
+                                        ? () -> shop.orders.keySet().removeIf(id -> id % 20 == 0)
+                                        : () -> shop.fail("GET /report", 500, ""))
                         .untilServed()));
 
         assertThat(history.healedAt()).isEmpty();
@@ -566,52 +560,12 @@ class DocumentedApiTest {
     }
 
     /** Its rollback removes every defect. */
-    private final class Release implements HeldFault, PreparedUpgrade {
-        private final Runnable deploy;
-        private final String earlierDocument = shop.document;
-        private boolean deployed;
-
-        Release(Runnable deploy) {
-            this.deploy = deploy;
-        }
-
-        @Override
-        public Set<Capability> requires() {
-            return Set.of(Capability.CHANGES);
-        }
-
-        @Override
-        public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
-            return this;
-        }
-
-        @Override
-        public Injected planned() {
-            return new Injected(BlastRadius.none(), List.of());
-        }
-
-        @Override
-        public Witness witness() {
-            return () -> new Observation(deployed ? Observation.Extent.LANDED : Observation.Extent.NOTHING, "shop");
-        }
-
-        @Override
-        public void inject(Timekeeper time) {
-            deployed = true;
-            deploy.run();
-        }
-
-        @Override
-        public void rollBack(Timekeeper time) {
-            deployed = false;
+    private FakeUpgrade release(Runnable deploy) {
+        var earlierDocument = shop.document;
+        return new FakeUpgrade(deploy, () -> {
             shop.defects.clear();
             shop.hiddenFields.clear();
             shop.document = earlierDocument;
-        }
-
-        @Override
-        public String toString() {
-            return "deploy the release";
-        }
+        });
     }
 }
