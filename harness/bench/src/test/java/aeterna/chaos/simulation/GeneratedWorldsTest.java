@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first worlds of {@code ./chaos bench judge}, and the shrunk test cases that it printed. */
 class GeneratedWorldsTest {
@@ -26,6 +27,13 @@ class GeneratedWorldsTest {
         assertThat(score.met())
                 .withFailMessage(() -> String.join("\n", score.failures()) + score)
                 .isTrue();
+    }
+
+    /** One of four clients has a cluster of background errors. A real defect could look the same, so it is no pass either. */
+    @ParameterizedTest
+    @ValueSource(longs = {27012762, 27015328})
+    void aClusterThatChanceExplainsAmongSeveralClientsProvesNothing(long seed) {
+        assertThat(JudgedWorld.of(WorldGenerator.generate(seed)).verdict()).isEqualTo(Verdict.VOID);
     }
 
     @Test

@@ -13,7 +13,7 @@ final class ErrorBursts {
     /** The odds of an error in a burst, as multiples of the budget's. For a budget of 1 %, the rates go from 2 % to 98 %. */
     private static final List<Integer> ODDS = List.of(2, 6, 20, 60, 5000);
 
-    /** Roughly the share of clients in which background errors pass the threshold by chance. */
+    /** Roughly the share of searches in which background errors pass the threshold by chance. */
     private static final double FALSE_ALARMS = 0.002;
 
     /** Errors may continue a burst if that is this many times as likely as background errors. */
@@ -27,20 +27,21 @@ final class ErrorBursts {
     /**
      * @param bad the number of each bad request among all requests of its client, in order
      * @param expected the request numbers that directly follow an event, where an unbroken burst needs no threshold
+     * @param clients the number of clients that share the allowed false alarms
      */
-    static List<Burst> in(int[] bad, double background, double budget, IntPredicate expected) {
+    static List<Burst> in(int[] bad, double background, double budget, IntPredicate expected, int clients) {
         var best = new Burst(0, 0, 0, null);
         var open = new Burst[ODDS.size()];
         for (var i = 0; i < bad.length; i++) {
             var before = best;
-            var threshold = threshold(bad[i], background);
+            var threshold = threshold(bad[i], background, clients);
             for (var level = 0; level < open.length; level++) {
                 var evidence = i == 0 ? 0 : evidence(bad[i] - bad[i - 1], ODDS.get(level), background, budget);
                 var cost = level == open.length - 1 && expected.test(bad[i]) ? 0 : threshold;
                 // The last error of a burst can begin the next one, as a single error can.
                 // Otherwise an outage would get a better verdict than that single error.
                 if (before.earlier() != null && before.last() == i - 1) {
-                    cost = Math.min(cost, threshold(bad[i - 1], background) - evidence);
+                    cost = Math.min(cost, threshold(bad[i - 1], background, clients) - evidence);
                 }
                 var begun = before.score() - cost;
                 var continued = i == 0 ? begun : open[level].score() + evidence;
@@ -82,8 +83,8 @@ final class ErrorBursts {
         return Math.log(rate / background) + (distance - 1) * Math.log((1 - rate) / (1 - background));
     }
 
-    /** The longer a client runs, the more coincidences it sees. */
-    private static double threshold(int request, double background) {
-        return Math.log1p(request * background / FALSE_ALARMS);
+    /** The longer the clients run, and the more there are, the more coincidences they see. */
+    private static double threshold(int request, double background, int clients) {
+        return Math.log1p(request * background * clients / FALSE_ALARMS);
     }
 }

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,7 +25,11 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
 
     @Override
     public Finding judge(History history) {
-        return failingClient(history)
+        return ServedTime.judged(history, all -> judge(history, all));
+    }
+
+    private Finding judge(History history, List<ServedTime> all) {
+        return failingClient(history, all)
                 .or(() -> LoginOutages.failingAtEnd(history).filter(any -> clients))
                 .or(() -> failingCheck(history))
                 .map(because -> Finding.of(this, Verdict.BROKEN, because).withReason(Reason.UNHEALTHY))
@@ -32,10 +37,9 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
                         () -> Finding.of(this, Verdict.HELD, "the clients were served and the health checks passed"));
     }
 
-    private Optional<String> failingClient(History history) {
-
+    private Optional<String> failingClient(History history, List<ServedTime> all) {
         var end = history.began(Phase.READ_BACK).orElseThrow();
-        return ServedTime.of(history).stream()
+        return all.stream()
                 .filter(served -> clients && served.requests().judgedUntil() == end)
                 .flatMap(served -> served.unfinished().stream())
                 .map(ServedTime.Unserved::outage)

@@ -82,7 +82,7 @@ public final class ReleaseMeter {
             return ObjectUtils.max(starved.inGap(began, ended), saturated.between(began, ended));
         };
         return new ReleaseEvent.StepDisruption(
-                ServiceRecovery.of(history, client -> true).stream()
+                ServiceRecovery.of(history, ServedTime.of(history)).stream()
                         .filter(recovery -> recovery.disruptions().stream()
                                 .limit(1)
                                 .anyMatch(disruption -> step.contains(disruption.began())))

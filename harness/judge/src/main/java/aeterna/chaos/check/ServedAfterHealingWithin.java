@@ -40,16 +40,16 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
         if (healed.isEmpty()) {
             return Finding.of(this, Verdict.VOID, "no fault was removed");
         }
-        var requests =
-                ClientCoverage.gap(this, history, client -> true).orElseGet(() -> measure(history, healed.getAsLong()));
+        var requests = ClientCoverage.gap(this, history, client -> true)
+                .orElseGet(() -> ServedTime.judged(history, clients -> measure(history, clients, healed.getAsLong())));
         return requests.verdict() == Verdict.HELD
                 ? MessageWait.beyondLimit(this, history, healed.getAsLong())
                         .orElseGet(() -> LoginOutages.limit(this, requests, history, healed.getAsLong()))
                 : requests;
     }
 
-    private Finding measure(History history, long healed) {
-        var recoveries = ServiceRecovery.of(history, client -> true);
+    private Finding measure(History history, List<ServedTime> clients, long healed) {
+        var recoveries = ServiceRecovery.of(history, clients);
         var recovery = recoveries.getLast();
         var disrupted = recoveries.stream()
                 .flatMap(each -> each.disruptions().stream())
@@ -91,7 +91,7 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
                 .withError(outage.error())
                 .withOutages(List.copyOf(worstOfEach.values()));
         if (verdict == Verdict.HELD && recovery.mayEndAfter(healed + within.toNanos())) {
-            return finding.voidedBy(Reason.NO_EVIDENCE, ServiceRecovery.TOO_FEW_ERRORS);
+            return finding.voidedBy(Reason.NO_EVIDENCE, ServedTime.TOO_FEW_ERRORS);
         }
         return stalled ? finding.voidedBy(Reason.PROBER_STALLED, STALLED_NEAR_LIMIT) : finding;
     }

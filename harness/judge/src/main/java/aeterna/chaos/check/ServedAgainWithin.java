@@ -83,12 +83,20 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
     }
 
     private Finding measure(History history) {
+        return ServedTime.judged(
+                history,
+                all -> measure(
+                        history,
+                        all.stream().filter(served -> concerns(served.client())).toList()));
+    }
+
+    private Finding measure(History history, List<ServedTime> clients) {
         // In a schedule, an outage may begin just before a removal. Only its own length shows that it was too long.
         var heldForTheLimit = !history.scheduled()
                 && history.removalBegan().stream()
                         .anyMatch(at -> at - history.injectedAt().orElseThrow() >= within.toNanos());
         var worstOfEach = new LinkedHashMap<String, JudgedOutage>();
-        for (var recovery : ServiceRecovery.of(history, this::concerns)) {
+        for (var recovery : ServiceRecovery.of(history, clients)) {
             var pattern = recovery.pattern(within);
             // An outage that began just before the removal had no time to end by itself.
             var hadTime = heldForTheLimit
@@ -240,7 +248,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                     default ->
                         judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED
                                 ? "the observation ended before a full window was within the error budget"
-                                : ServiceRecovery.TOO_FEW_ERRORS;
+                                : ServedTime.TOO_FEW_ERRORS;
                 });
     }
 

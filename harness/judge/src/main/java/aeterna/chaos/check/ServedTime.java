@@ -2,10 +2,13 @@ package aeterna.chaos.check;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,6 +40,10 @@ import java.util.stream.LongStream;
  * </pre>
  */
 public final class ServedTime {
+    /** Why a promise is VOID if it depends on errors that may be chance. */
+    static final String TOO_FEW_ERRORS =
+            "errors exceeded the error budget, but were too few to tell from background errors. Increase the client's rate";
+
     /** Sparse errors have ended only after this many of their average intervals without one. */
     private static final int INTERVALS = 10;
 
@@ -74,13 +82,41 @@ public final class ServedTime {
 
     /** One for each client that promises cover. It describes the time since the fault, or the baseline if there is no fault yet. */
     public static List<ServedTime> of(History history) {
+        return of(history, Outages.each(history), 1);
+    }
+
+    private static List<ServedTime> of(History history, List<Outages> clients, int compared) {
         var events = FaultEvent.of(history);
-        return Outages.each(history).stream()
-                .map(requests -> new ServedTime(requests, history.began(), events))
+        return clients.stream()
+                .map(requests -> new ServedTime(requests, history.began(), events, compared))
                 .toList();
     }
 
-    private ServedTime(Outages requests, Entry.Began began, List<FaultEvent> events) {
+    /**
+     * Applies a checker to all clients. A burst that is unlikely for its own client rules out HELD. BROKEN needs more, because each
+     * further client is a further chance for background errors to cluster: the burst must be unlikely among all clients, or another
+     * client must have such a burst too.
+     */
+    static Finding judged(History history, Function<List<ServedTime>, Finding> checker) {
+        var clients = Outages.each(history);
+        var suspected = of(history, clients, 1);
+        var finding = checker.apply(suspected);
+        if (finding.verdict() != Verdict.BROKEN) {
+            return finding;
+        }
+        var certain = of(history, clients, clients.size());
+        var faint = IntStream.range(0, clients.size())
+                .filter(i -> !suspected.get(i).disruptions.equals(certain.get(i).disruptions))
+                .count();
+        if (faint != 1) {
+            return finding;
+        }
+        var proven = checker.apply(certain);
+        return proven.verdict() == Verdict.BROKEN ? proven : finding.voidedBy(Reason.NO_EVIDENCE, TOO_FEW_ERRORS);
+    }
+
+    /** @param compared the number of clients among which a burst must be unlikely */
+    private ServedTime(Outages requests, Entry.Began began, List<FaultEvent> events, int compared) {
         this.requests = requests;
         settings = began.judging();
         window = settings.window(client()).toNanos();
@@ -90,7 +126,7 @@ public final class ServedTime {
         var numbers = requests.badBetween(fault, Long.MAX_VALUE);
         var bad = Arrays.stream(numbers).mapToObj(requests::get).toList();
 
-        var afterBursts = addBursts(numbers, bad, events);
+        var afterBursts = addBursts(numbers, bad, events, compared);
         var afterGaps = addGaps(numbers, bad, events);
         var later = bad.subList(Math.max(afterBursts, afterGaps), bad.size());
         strays = IntStream.range(0, bad.size())
@@ -107,13 +143,13 @@ public final class ServedTime {
      * @param numbers the number of each bad request among all requests
      * @return the index in {@code bad} after the last of these disruptions
      */
-    private int addBursts(int[] numbers, List<Op> bad, List<FaultEvent> events) {
+    private int addBursts(int[] numbers, List<Op> bad, List<FaultEvent> events, int compared) {
         var settled = client().settled().toNanos();
         IntPredicate followsEvent = number ->
                 events.stream().anyMatch(event -> event.precedes(requests.evident(requests.get(number)), settled));
         var first = 0;
         var next = 0;
-        for (var burst : ErrorBursts.in(numbers, background, settings.errorBudget(), followsEvent)) {
+        for (var burst : ErrorBursts.in(numbers, background, settings.errorBudget(), followsEvent, compared)) {
             if (anyOverBudget(bad, burst.first(), burst.last() + 1)) {
                 // A few good responses in between do not end a disruption.
                 var continuesLast = next > 0

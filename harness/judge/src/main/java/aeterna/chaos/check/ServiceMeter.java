@@ -22,7 +22,7 @@ public final class ServiceMeter {
             return Optional.empty();
         }
         var clients = Outages.each(history);
-        var recoveries = ServiceRecovery.of(history, client -> true);
+        var recoveries = ServiceRecovery.of(history, ServedTime.of(history));
         return Optional.of(new ServiceLevels(
                 fault.getAsLong() - history.began().judging().baseline().toNanos(),
                 fault.getAsLong(),

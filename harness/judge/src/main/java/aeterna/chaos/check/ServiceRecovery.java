@@ -1,6 +1,5 @@
 package aeterna.chaos.check;
 
-import aeterna.chaos.model.Client;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
@@ -11,7 +10,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 
 /**
  * The recovery from one event: the fault, a repetition of it, or its removal. It runs from the first bad request of any client to
@@ -28,10 +26,6 @@ record ServiceRecovery(
         List<Outage> unbroken,
         Ending ending,
         OptionalLong doubtfulUntil) {
-    /** Why a recovery that {@link #mayEndAfter} its limit is VOID. */
-    static final String TOO_FEW_ERRORS =
-            "later errors exceeded the error budget, but were too few to tell from background errors. Increase the client's rate";
-
     /** A shorter gap in service is a burst of errors and not an outage of its own. */
     static final Duration OUTAGE = Duration.ofSeconds(1);
 
@@ -47,10 +41,7 @@ record ServiceRecovery(
     }
 
     /** One recovery for each event, in order. An event does not restart the clock before a clean window has followed an outage. */
-    static List<ServiceRecovery> of(History history, Predicate<Client> concerned) {
-        var clients = ServedTime.of(history).stream()
-                .filter(served -> concerned.test(served.client()))
-                .toList();
+    static List<ServiceRecovery> of(History history, List<ServedTime> clients) {
         var recoveries = new ArrayList<ServiceRecovery>();
         var events = FaultEvent.of(history);
         var from = events.get(0).at();

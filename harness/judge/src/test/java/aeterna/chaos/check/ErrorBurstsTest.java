@@ -45,7 +45,7 @@ class ErrorBurstsTest {
     private static List<Integer> lastRequests(int outage, IntStream later) {
         var bad =
                 IntStream.concat(IntStream.range(FAULT, FAULT + outage), later).toArray();
-        return ErrorBursts.in(bad, 0.005, 0.01, number -> number < FAULT + 3).stream()
+        return ErrorBursts.in(bad, 0.005, 0.01, number -> number < FAULT + 3, 1).stream()
                 .map(burst -> bad[burst.last()])
                 .toList();
     }
