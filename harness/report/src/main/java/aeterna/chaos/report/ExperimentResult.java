@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * The result of one experiment, as every output shows it.
  *
  * @param name the name that selects the experiment on the command line
+ * @param asExpected whether it has its expected verdict, and does not fail the gate
  * @param measures the promises with a time limit, and the others that were missed
  * @param symptoms what went wrong, one sentence for each promise that decided the verdict; empty for HELD
  * @param remarks further facts, as sentences
@@ -70,26 +71,34 @@ public record ExperimentResult(
 
     /** The result of all trials. The attempt that gives them their verdict supplies the details. */
     public static ExperimentResult of(Series series) {
-        return withRows(series, Optional.empty());
+        return of(series, false, Optional.empty());
     }
 
-    /** The same with what {@code --try-fix} found, if it was used. */
-    public static ExperimentResult of(Series series, Optional<FixTrial> trial) {
-        return withRows(series, trial.map(tried -> new FixRows(tried).belowResult()));
+    /** The same with what the run's gate and {@code --try-fix} found. */
+    public static ExperimentResult of(Series series, Report report) {
+        return of(series, report.regressed(series), FixTrial.read(report, series));
+    }
+
+    /** The same without a report. A {@code regressed} experiment has its expected verdict, and yet fails the gate. */
+    public static ExperimentResult of(Series series, boolean regressed, Optional<FixTrial> trial) {
+        return withRows(series, regressed, trial.map(tried -> new FixRows(tried).belowResult()));
     }
 
     /** The same for an output that shows the tried fix apart, and so does not suggest trying it. */
-    public static ExperimentResult beforeFixTrial(Series series) {
-        return withRows(series, Optional.of(List.of()));
+    public static ExperimentResult beforeFixTrial(Series series, boolean regressed) {
+        return withRows(series, regressed, Optional.of(List.of()));
     }
 
-    private static ExperimentResult withRows(Series series, Optional<List<Row>> fixTried) {
+    private static ExperimentResult withRows(Series series, boolean regressed, Optional<List<Row>> fixTried) {
         var history = series.representative();
         var setting = history.began().setting();
         var commands = SuggestedCommands.ofRun(setting);
-        var explanation = history.last(Explanation.class).orElseGet(() -> unexplained(history));
         var deciding = deciding(history);
         var verdict = history.judged().verdict();
+        // The runner explains a HELD upgrade before its control shows whether there is anything to explain.
+        var found = history.last(Explanation.class).filter(_ -> verdict != Verdict.HELD || regressed);
+        var explanation = found.orElseGet(() -> unexplained(history));
+        var shown = Optional.of(explanation).filter(_ -> verdict == Verdict.BROKEN || found.isPresent());
         var symptoms = deciding.isEmpty() && verdict != Verdict.HELD
                 ? Stream.of(history.judged().because())
                 : deciding.stream().map(ExperimentResult::symptom).distinct();
@@ -97,7 +106,7 @@ public record ExperimentResult(
         return new ExperimentResult(
                 name(setting),
                 verdict,
-                series.asExpected(),
+                series.asExpected() && !regressed,
                 Measure.of(history),
                 symptoms.map(text -> Words.sentence(commands.complete(text), names))
                         .toList(),
@@ -108,7 +117,7 @@ public record ExperimentResult(
                         .toList(),
                 explanation,
                 VerdictConditions.notes(history),
-                new ResultRows(series, history, explanation, fixTried).all());
+                new ResultRows(series, history, shown, fixTried).all());
     }
 
     /** The names of the workloads. */
@@ -147,11 +156,6 @@ public record ExperimentResult(
                         PromiseIds.ofText(promise),
                         Reason.NO_EVIDENCE));
         return Stream.concat(findings.stream(), unjudged).toList();
-    }
-
-    /** The same result, shown as a failure although its verdict is the expected one. */
-    public ExperimentResult asFailure() {
-        return new ExperimentResult(name, verdict, false, measures, symptoms, remarks, explanation, conditions, rows);
     }
 
     /** The remarks that an output shows unless it is asked for all. */

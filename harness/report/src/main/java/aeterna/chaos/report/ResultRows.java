@@ -25,9 +25,10 @@ import java.util.stream.Stream;
  * The labelled rows of a result. Every output renders them in this order, so a new row needs no change to any output.
  *
  * @param history the attempt that gives the series its verdict
+ * @param explanation empty if nothing failed that needs one
  * @param fixTried the rows of {@code --try-fix}; empty if the run did not have that option
  */
-record ResultRows(Series series, History history, Explanation explanation, Optional<List<Row>> fixTried) {
+record ResultRows(Series series, History history, Optional<Explanation> explanation, Optional<List<Row>> fixTried) {
     static final String CAUSE_UNKNOWN = "Cause unknown.";
 
     List<Row> all() {
@@ -44,9 +45,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         history.first(ReleaseEvent.UpgradeMeasured.class)
                 .flatMap(ResultRows::steps)
                 .ifPresent(rows::add);
-        if (verdict == Verdict.BROKEN || history.first(Explanation.class).isPresent()) {
-            rows.addAll(explained(explanation));
-        }
+        explanation.map(ResultRows::explained).ifPresent(rows::addAll);
         if (verdict != Verdict.HELD) {
             HostNotes.measurements(history).ifPresent(text -> rows.add(Row.prose("Host", text)));
         }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationFeature;
@@ -212,7 +213,7 @@ public record Summary(
      * @param histories at least one
      */
     public static Summary of(List<History> histories) {
-        return of(histories, Optional.empty(), series -> Optional.empty(), null);
+        return of(histories, Optional.empty(), series -> Optional.empty(), _ -> false, null);
     }
 
     public static Summary of(Report report) {
@@ -221,6 +222,7 @@ public record Summary(
                 report.histories(),
                 report.merge(),
                 series -> FixTrial.read(report, series),
+                report::regressed,
                 new OverviewSummary(
                         Headline.of(report),
                         report.dataChecked(),
@@ -234,6 +236,7 @@ public record Summary(
             List<History> histories,
             Optional<MergeFile> merge,
             Function<Series, Optional<FixTrial>> fixes,
+            Predicate<Series> regressed,
             OverviewSummary overview) {
         var setting = histories.get(0).began().setting();
 
@@ -245,7 +248,7 @@ public record Summary(
                 setting.profile(),
                 flavours(histories),
                 Series.of(histories).stream()
-                        .map(series -> scenario(series, fixes.apply(series)))
+                        .map(series -> scenario(series, regressed.test(series), fixes.apply(series)))
                         .toList(),
                 ownersEnds(histories).reduce((earlier, last) -> last).orElse(null),
                 TimeSpent.of(histories).millis(),
@@ -271,7 +274,7 @@ public record Summary(
         return MAPPER.writeValueAsString(this) + "\n";
     }
 
-    private static ScenarioSummary scenario(Series series, Optional<FixTrial> fix) {
+    private static ScenarioSummary scenario(Series series, boolean regressed, Optional<FixTrial> fix) {
         var history = series.representative();
         var began = history.began();
         var judged = history.judged();
@@ -281,7 +284,7 @@ public record Summary(
                 history.all(Finding.class)
                         .flatMap(finding -> finding.outages().stream())
                         .toList());
-        var result = ExperimentResult.of(series);
+        var result = ExperimentResult.of(series, regressed, Optional.empty());
         var explanation = result.explanation();
         return new ScenarioSummary(
                 began.setting().scenario(),

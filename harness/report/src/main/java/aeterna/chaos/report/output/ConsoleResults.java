@@ -19,6 +19,7 @@ import aeterna.chaos.verdict.trial.TrialEvidence;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -99,11 +100,13 @@ public final class ConsoleResults {
         if (!printed.add(SeriesKey.of(series))) {
             return;
         }
-        var result = fixesFollow ? ExperimentResult.beforeFixTrial(series) : ExperimentResult.of(series);
+        var result = fixesFollow
+                ? ExperimentResult.beforeFixTrial(series, regressed)
+                : ExperimentResult.of(series, regressed, Optional.empty());
         nameWidth = Math.max(nameWidth, result.name().length());
         var tags = new ArrayList<>(regressed ? List.of("regressed") : List.<String>of());
-        tags.addAll(tags(series, result));
-        text.head(regressed ? result.asFailure() : result, nameWidth, tags).forEach(this::print);
+        tags.addAll(tags(series));
+        text.head(result, nameWidth, tags).forEach(this::print);
         if (headsOnly) {
             return;
         }
@@ -131,13 +134,14 @@ public final class ConsoleResults {
         }
     }
 
-    private List<String> tags(Series series, ExperimentResult result) {
+    private List<String> tags(Series series) {
         var history = series.representative();
         var tags = new ArrayList<String>();
-        if (result.verdict() == Verdict.VOID) {
-            tags.addAll(result.asExpected() ? List.of("not applicable, as expected") : reason(history));
-        } else if (result.asExpected() == (result.verdict() == Verdict.BROKEN)) {
-            tags.add(result.asExpected() ? "accepted" : "not as expected");
+        var verdict = history.judged().verdict();
+        if (verdict == Verdict.VOID) {
+            tags.addAll(series.asExpected() ? List.of("not applicable, as expected") : reason(history));
+        } else if (series.asExpected() == (verdict == Verdict.BROKEN)) {
+            tags.add(series.asExpected() ? "accepted" : "not as expected");
         }
         VerdictConditions.timersInBrief(history).ifPresent(tags::add);
         var marks = VerdictConditions.notesWithoutTimers(history).stream()

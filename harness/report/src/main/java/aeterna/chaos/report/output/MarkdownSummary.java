@@ -96,8 +96,7 @@ public final class MarkdownSummary {
             limited(
                     bytes,
                     shown.stream()
-                            .map(series -> result(
-                                    report.outcome(series), ExperimentResult.of(series, FixTrial.read(report, series))))
+                            .map(series -> result(report.outcome(series), ExperimentResult.of(series, report)))
                             .toList());
         }
     }

@@ -39,6 +39,7 @@ record ExperimentSection(Report report, Detail detail, Html page) {
         page.raw("</code> ").text(setting.trial().toString());
         var result = ExperimentResult.of(
                 new Series(List.of(history)),
+                report.regressed(series),
                 FixTrial.read(report, series).filter(trial -> trial.broken().equals(history)));
         page.raw("</p>\n").element("p", "class=\"because\"", result.summary()).raw("</summary>\n");
         new ResultBlock(page).write(result);

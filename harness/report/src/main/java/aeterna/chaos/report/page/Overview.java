@@ -6,7 +6,6 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.report.ExperimentResult;
-import aeterna.chaos.report.FixTrial;
 import aeterna.chaos.report.Headline;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.verdict.trial.Series;
@@ -40,9 +39,9 @@ record Overview(Report report, Html page) {
     private void notHeld(List<Series> all) {
         var telling = all.stream()
                 .filter(series -> series.verdict() != Verdict.HELD
-                        || !series.asExpected()
+                        || fails(series)
                         || series.deciding().size() < series.histories().size())
-                .sorted(Comparator.comparing(Series::asExpected))
+                .sorted(Comparator.comparing(series -> !fails(series)))
                 .toList();
         if (telling.isEmpty()) {
             return;
@@ -50,22 +49,27 @@ record Overview(Report report, Html page) {
         page.raw("<ul class=\"lines\">\n");
         for (var series : telling) {
             var history = series.representative();
-            page.raw("<li class=\"" + (series.asExpected() ? "known" : "news") + "\">");
+            page.raw("<li class=\"" + (fails(series) ? "news" : "known") + "\">");
             VerdictBadge.badge(page, history.judged().verdict());
             page.raw("<div><a href=\"#s" + number(history) + "\">");
             VerdictBadge.scenario(page, series.scenario());
             page.raw("</a>");
             page.raw(
-                    series.asExpected()
-                            ? " <span class=\"soft\">" + (Headline.accepted(series) ? "accepted" : "as expected")
-                                    + "</span>"
-                            : " <strong class=\"deviation\">unexpected</strong>");
-            var result = ExperimentResult.of(series, FixTrial.read(report, series));
+                    fails(series)
+                            ? " <strong class=\"deviation\">" + (report.regressed(series) ? "regressed" : "unexpected")
+                                    + "</strong>"
+                            : " <span class=\"soft\">" + (Headline.accepted(series) ? "accepted" : "as expected")
+                                    + "</span>");
+            var result = ExperimentResult.of(series, report);
             page.element("p", "", result.summary());
             new ResultBlock(page).write(result);
             page.raw("</div></li>\n");
         }
         page.raw("</ul>\n");
+    }
+
+    private boolean fails(Series series) {
+        return !series.asExpected() || report.regressed(series);
     }
 
     private void matrix(List<Series> all) {
