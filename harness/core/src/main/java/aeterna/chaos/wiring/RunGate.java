@@ -107,11 +107,11 @@ public record RunGate(GatePolicy policy, Console console) {
                                 .map(any -> "the other experiments, because the run ended with the upgrade")
                                 .stream())
                 .toList();
-        // A failed gate needs no further evidence.
-        result = result.worse().isEmpty() ? result.and(List.of(), left) : result.without(left);
         for (var shard : shards) {
             result = result.and(shard.worse(), shard.unproven());
         }
+        // A failed gate needs no further evidence.
+        result = result.failed() ? result.without(left) : result.and(List.of(), left);
         // Only a run that left experiments unfinished lists those that pass.
         var proven = run.series().stream()
                 .filter(series ->

@@ -69,7 +69,7 @@ public record ReportContext(
         public static GateSummary of(GateResult result) {
             var details = Stream.of(
                     result.worse().stream().map(line -> "Failed: " + line),
-                    result.unproven().stream().map(line -> "Unproven: " + line),
+                    result.unproven().stream().map(line -> (result.failed() ? "Not decided: " : "Unproven: ") + line),
                     result.figures().stream().filter(SideBySide::doubled).map(figure -> "Grown: " + line(figure)),
                     result.notTested().stream().map(line -> "Not tested: " + line),
                     result.notCompared().stream().map(line -> "Not compared: " + line));

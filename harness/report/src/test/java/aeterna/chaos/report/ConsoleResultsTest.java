@@ -26,9 +26,13 @@ import aeterna.chaos.model.ServiceLevels;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.report.output.ConsoleResults;
+import aeterna.chaos.report.output.GateText;
 import aeterna.chaos.report.output.MarkdownSummary;
 import aeterna.chaos.report.output.ResultText;
+import aeterna.chaos.report.page.Page;
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +40,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +233,46 @@ class ConsoleResultsTest {
         var explained = List.of(history("a", finding, RECREATE));
         assertThat(Printed.of(explained)).contains("It relapsed.").doesNotContain("A lease.");
         assertThat(lines(100, true, explained)).contains("  A lease.", "  Reads: 1 s.");
+    }
+
+    @Test
+    void aHeldResultIsExplainedOnlyIfItFailsTheGate() throws IOException {
+        var unknown = new Explanation(RECREATE.events(), Optional.empty(), Optional.empty(), List.of("slow query"));
+        var passed = Printed.report(List.of(history("upgrade", recovery(3_000), unknown)));
+        var context = passed.context();
+        var regressed = passed.with(new ReportContext(
+                List.of(),
+                context.catalogue(),
+                List.of(),
+                context.baseline(),
+                Optional.empty(),
+                Set.of("shop.upgrade")));
+
+        assertThat(outputs(passed)).noneMatch(text -> text.contains("slow query") || text.contains("Cause unknown"));
+        assertThat(outputs(regressed)).allMatch(text -> text.contains("slow query") && text.contains("regressed"));
+        assertThat(outputs(regressed).get(0)).startsWith("✗ HELD").doesNotContain("✓");
+    }
+
+    private static List<String> outputs(Report report) throws IOException {
+        return List.of(
+                String.join("\n", Printed.lines(report, TextLayout.UNWRAPPED, false)),
+                MarkdownSummary.of(report),
+                Summary.of(report).json(),
+                Page.of(report));
+    }
+
+    @Test
+    void aFailedGateHasOneOutcome() {
+        var unproven = GateResult.unmeasured("main").and(List.of(), List.of("b was VOID"));
+        var failed = unproven.and(List.of("a was BROKEN"), List.of());
+
+        assertThat(gateLines(unproven)).contains("? UNPROVEN      b was VOID", "Unproven: b was VOID");
+        assertThat(gateLines(failed)).contains("b was VOID", "FAILED").doesNotContainIgnoringCase("unproven");
+    }
+
+    private static String gateLines(GateResult result) {
+        return new GateText(TextLayout.UNWRAPPED).of(result, List.of(), Optional.empty()) + " "
+                + ReportContext.GateSummary.of(result).details();
     }
 
     @Test

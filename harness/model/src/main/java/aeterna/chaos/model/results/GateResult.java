@@ -102,9 +102,13 @@ public record GateResult(
                 figures);
     }
 
+    public boolean failed() {
+        return !worse.isEmpty();
+    }
+
     /** 1 if something failed, otherwise 3 if evidence is missing, otherwise 0. */
     public int exitCode() {
-        if (!worse.isEmpty()) {
+        if (failed()) {
             return 1;
         }
         return unproven.isEmpty() ? 0 : 3;

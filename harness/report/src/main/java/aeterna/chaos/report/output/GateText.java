@@ -35,7 +35,13 @@ public record GateText(TextLayout layout) {
         add(lines, "  not compared", TextStyle.FAINT, result.notCompared());
         add(lines, "  not tested", TextStyle.WARNING, result.notTested());
         add(lines, "✓ proven", TextStyle.GOOD, proven);
-        add(lines, "? UNPROVEN", TextStyle.WARNING, result.unproven());
+        // No further evidence can change a failure, so what is missing must not read like a second outcome.
+        var failed = result.failed();
+        add(
+                lines,
+                failed ? "  not decided" : "? UNPROVEN",
+                failed ? TextStyle.FAINT : TextStyle.WARNING,
+                result.unproven());
         add(lines, "✗ FAILED", TextStyle.BAD, result.worse());
         add(lines, "  Next", TextStyle.BOLD, nextStep.stream().toList());
         if (!lines.isEmpty()) {
