@@ -82,7 +82,7 @@ final class SimulatedStage implements TrialStage, Rounds.RoundListener {
     }
 
     @Override
-    public void pending(String experiment, int attempts, Optional<String> why) {
+    public void pending(String experiment, int attempts, Optional<String> why, boolean regressed) {
         pending.compute(
                 experiment,
                 (name, before) -> why.map(text -> name + ": " + text).orElse(null));

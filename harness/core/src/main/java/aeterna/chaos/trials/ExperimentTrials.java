@@ -48,6 +48,11 @@ final class ExperimentTrials {
         return failed;
     }
 
+    /** Whether it fails the gate although its verdicts are the expected ones. */
+    boolean regressed() {
+        return failed && Series.of(ofRelease()).stream().allMatch(Series::asExpected);
+    }
+
     /** Why it gets a trial in that round; empty if the round has begun already, or the number of trials is fixed. */
     List<String> doubts(int round, boolean gateFailed) {
         return rules.sequential() && round > begun() && open(gateFailed) ? doubts : List.of();

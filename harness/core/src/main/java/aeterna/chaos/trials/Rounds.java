@@ -38,8 +38,9 @@ public final class Rounds implements TrialSource {
          *
          * @param attempts how many the release has had
          * @param why what the gate reports if the run ends now; empty if the experiment is finished
+         * @param regressed whether it fails the gate although its verdicts are the expected ones
          */
-        void pending(String experiment, int attempts, Optional<String> why);
+        void pending(String experiment, int attempts, Optional<String> why, boolean regressed);
     }
 
     /** @param needsOtherHalf whether the trial is of use only with the other version's, which follows */
@@ -132,6 +133,7 @@ public final class Rounds implements TrialSource {
                 attempts,
                 attempts == 0 || experiment.open(experiment.failed())
                         ? Optional.of(cause + (attempts == 0 ? "its first trial" : "its remaining trials"))
-                        : Optional.empty());
+                        : Optional.empty(),
+                experiment.regressed());
     }
 }

@@ -2,7 +2,6 @@ package aeterna.chaos.trials;
 
 import aeterna.chaos.gate.UpgradeComparison;
 import aeterna.chaos.model.ReleaseEvent;
-import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.verdict.trial.Repetition;
@@ -92,10 +91,12 @@ public final class UpgradeTrials implements TrialSource {
         // A trial that proved nothing even when it was repeated would only use up the budget again.
         stuck = verdict == Verdict.VOID;
         cost = outcome.took().dividedBy(outcome.attempts().size());
-        var disruptedNothing = verdict == Verdict.HELD
-                && last.all(RunEvent.ServiceMeasured.class)
-                        .allMatch(measured -> measured.levels().failed() == 0);
-        afterTrial.accept(verdict == Verdict.BROKEN || disruptedNothing);
+        // A HELD upgrade is no pass while its comparison can still fail the gate.
+        var passed = verdict == Verdict.HELD
+                && comparison(soFar)
+                        .filter(known -> known.next() == UpgradeComparison.NextTrial.NONE && !known.fails())
+                        .isPresent();
+        afterTrial.accept(verdict == Verdict.BROKEN || passed);
     }
 
     /** Whether the upgrade fails the gate. */

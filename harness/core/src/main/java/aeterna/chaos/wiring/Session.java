@@ -8,6 +8,7 @@ import aeterna.chaos.console.MaskedProgress;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.plan.UpgradePlan;
@@ -277,8 +278,9 @@ public final class Session {
                 }
 
                 @Override
-                public void pending(String experiment, int attempts, Optional<String> why) {
-                    runProgress.endOfRoundTrial(why.isEmpty());
+                public void pending(String experiment, int attempts, Optional<String> why, boolean regressed) {
+                    // Only the report marks a result as regressed.
+                    runProgress.endOfRoundTrial(why.isEmpty() && !regressed);
                     RoundsFile.read(folder())
                             .with(experiment, why.map(text -> new RoundsFile.PendingTrials(attempts, text)))
                             .write(folder());
@@ -403,8 +405,10 @@ public final class Session {
     private void tryFixes(BooleanSupplier ending) {
         try {
             var report = Report.read(folder());
-            // A gate's results have not been printed yet.
-            report.series().forEach(results::result);
+            // A gate's results have not been printed yet. Only the gate knows whether a HELD one passes.
+            report.series().stream()
+                    .filter(series -> series.verdict() == Verdict.BROKEN)
+                    .forEach(results::result);
             if (!ending.getAsBoolean() && report.histories().stream().anyMatch(FixTrial::isPossible)) {
                 installRelease();
             }

@@ -389,6 +389,32 @@ class TrialSequencesTest {
             install reference, reference upgrade 1.1 HELD
             """);
         assertThat(List.of(exitCode, reported)).containsExactly(1, 0);
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("✗ HELD", "regressed", "Web has one pod")
+                .doesNotContain("✓");
+    }
+
+    @Test
+    void anUpgradeThatDisruptsLikeARestartHasNothingToExplain() {
+        against();
+        options.put("chaos.faults", "upgrade-from-reference");
+        outages("release upgrade", 8);
+        outages("reference upgrade", 8);
+        run();
+
+        assertThat(exitCode).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("✓ HELD").doesNotContain("Cause", "Web has one pod");
+    }
+
+    @Test
+    void tryingFixesPutsNoTickOnARegression() {
+        against();
+        option(RunOption.TRY_FIX, "true");
+        outages("release upgrade", 20);
+        run();
+
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("✗ HELD").doesNotContain("✓");
     }
 
     @Test
