@@ -33,6 +33,8 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
             var running = new RunningChecks(calls, time, recorder);
             running.record(CallPass.BEFORE_FAULT, calls.before());
             return running;
+        } catch (Problem unusable) {
+            throw new UnusableClientException(unusable);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Problem("interrupted while calling the operations of " + endpoint, "Run it again.", stopped);

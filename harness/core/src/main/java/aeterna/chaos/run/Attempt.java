@@ -29,6 +29,7 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.verdict.Judgement;
 import aeterna.chaos.verdict.SpareCpu;
 import aeterna.chaos.workload.LedgerReader;
+import aeterna.chaos.workload.UnusableClientException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -245,7 +246,7 @@ final class Attempt {
                         .ifPresent(watches::add);
             }
         }
-        clients.start(runContext.previous(), runContext.load());
+        startClients();
         if (!experiment.hasExplicitBudget()) {
             steps.extendBudget(experiment.fault().injectionTime(testbed));
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
@@ -256,6 +257,20 @@ final class Attempt {
                         .forEach(step -> steps.extendBudget(
                                 step.after().longest().plus(step.until().longest())));
             }
+        }
+    }
+
+    private void startClients() throws Exception {
+        try {
+            clients.start(runContext.previous(), runContext.load());
+        } catch (UnusableClientException unusable) {
+            var problem = unusable.problem();
+            // Any client's requests fail on a stack that has become unhealthy, and a further attempt may find it
+            // healthy.
+            if (!steadiness.look().steady()) {
+                throw problem;
+            }
+            throw new InconclusiveException(Reason.REFUSED, AttemptRecorder.said(problem), problem);
         }
     }
 

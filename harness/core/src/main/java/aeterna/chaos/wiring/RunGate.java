@@ -118,10 +118,13 @@ public record RunGate(GatePolicy policy, Console console) {
                         !unfinished.isEmpty() && !unfinished.containsKey(series.scenario()) && rules.passes(series))
                 .map(Series::scenario)
                 .toList();
-        // Further trials would not test what was left out.
+        // Further trials would not test what was left out, or correct an experiment.
         var lacksEvidence = untested.isEmpty()
+                && run.series().stream()
+                        .noneMatch(series ->
+                                !series.asExpected() && series.decisive().needsCorrection())
                 && UpgradeComparison.unprovenMigration(run.histories()).isEmpty()
-                && result.worse().isEmpty()
+                && !result.failed()
                 && !result.unproven().isEmpty();
         var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();
         new GateText(console.layout()).of(result, proven, next).forEach(console.out()::println);

@@ -26,6 +26,7 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.model.testbed.Machine;
+import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;
@@ -400,6 +401,9 @@ class NothingProvenTest extends RunnerRig {
             return () -> {};
         });
 
-        assertVoid(runVoid(rig.experiment().inject(rig.fault)), Reason.CLIENT_FAILED);
+        var result = runVoid(rig.experiment().inject(rig.fault));
+
+        assertVoid(result, Reason.CLIENT_FAILED);
+        assertThat(Repetition.of(1, true).repeats(List.of(result.history()))).isFalse();
     }
 }

@@ -209,6 +209,14 @@ public record History(List<Entry> entries) {
         };
     }
 
+    /** Whether this is a VOID that only the user can remove. Its own text says how, and a further attempt would end the same way. */
+    public boolean needsCorrection() {
+        return judged().reason() == Reason.REFUSED
+                || (judged().reason() == Reason.CLIENT_FAILED
+                        && all(LedgerEvent.ClientNoticed.class)
+                                .anyMatch(notice -> notice.kind() == LedgerEvent.Notice.MISTAKE));
+    }
+
     /** Whether the warm-up left too little CPU, and the runner responded in that way. */
     public boolean metShortageWith(RunEvent.ShortageResponse response) {
         return all(RunEvent.CpuShortage.class).anyMatch(shortage -> shortage.response() == response);

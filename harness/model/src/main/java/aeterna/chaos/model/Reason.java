@@ -70,7 +70,7 @@ public enum Reason {
     UNSTEADY,
     /** The clients overloaded the stack or the host before the fault. */
     OVERLOADED,
-    /** The experiment was refused: it exceeds its blast radius, or its request rate is too low for a promise. */
+    /** The experiment was refused: it exceeds its blast radius, its request rate is too low for a promise, or a client is unusable. */
     REFUSED,
     /** The witness did not see the fault land, stay and end. */
     FAULT_MISSED,

@@ -24,13 +24,16 @@ import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
+import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Witness;
 import aeterna.chaos.model.testbed.Capability;
+import aeterna.chaos.report.ExperimentResult;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.verdict.trial.Repetition;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -412,6 +415,24 @@ class DocumentedApiTest {
         assertThat(history.judged().verdict()).isEqualTo(Verdict.VOID);
         assertThat(history.judged().because()).contains("POST /api/products", "not for this user");
         assertThat(history.injectedAt()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, REFUSED, 1", "false, UNSTEADY, 2"})
+    void aClientWithoutRecordsIsRetriedOnlyIfTheStackBecameUnhealthy(boolean healthy, Reason reason, int attempts) {
+        rig.repetition = Repetition.of(1, true);
+        shop.defects.put("POST /products", _ -> {
+            rig.steady = new SteadyCheck.Look(healthy, "scripted");
+            return Optional.of(DocumentedShop.answer(403, "not for this user"));
+        });
+        var history = fault(() -> {});
+
+        assertThat(rig.attempted).hasSize(attempts);
+        assertThat(history.judged().reason()).isEqualTo(reason);
+        assertThat(ExperimentResult.of(history).rows().stream()
+                        .anyMatch(row -> row.label().equals("Next")))
+                .isEqualTo(!healthy);
+        assertThat(rig.attempted.get(0).judged().because()).contains("remove it from noDataLoss");
     }
 
     /** The server writes a response in two parts, and the second would wait 40 ms on a reused connection. */

@@ -144,7 +144,7 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
         if (last.metShortageWith(ShortageResponse.LOWER)) {
             return true;
         }
-        if (!repeatVoid || last.metShortageWith(ShortageResponse.AWAIT_REFERENCE)) {
+        if (!repeatVoid || last.needsCorrection() || last.metShortageWith(ShortageResponse.AWAIT_REFERENCE)) {
             return false;
         }
         if (!replaceable(last)) {
