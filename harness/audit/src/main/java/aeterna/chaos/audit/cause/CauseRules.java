@@ -55,7 +55,7 @@ public final class CauseRules implements Explainer {
             return explanation(
                     facts,
                     FoundCause.first(
-                            new MigrationCauses(facts)::ofLoss,
+                            () -> MigrationLoss.of(facts).flatMap(MigrationLoss::cause),
                             new AbandonedJobs(facts)::cause,
                             () -> data.cause(lost.get())),
                     data.wasHiddenByUpgrade(lost.get()),

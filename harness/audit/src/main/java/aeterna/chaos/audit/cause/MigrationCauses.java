@@ -1,9 +1,7 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Diagnostic;
-import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.MigrationEvent.TableLocked;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
@@ -11,9 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The causes that lie in a migration, or in another Job of a change. */
+/** The causes of failed requests and stuck steps that lie in a migration, or in another Job of a change. */
 record MigrationCauses(Facts facts) {
     /** Kubernetes, and then Helm or the harness, notice a failed Job within this time. */
     private static final long NOTICED = 15 * Spans.SECOND;
@@ -82,58 +79,6 @@ record MigrationCauses(Facts facts) {
                 "Add a check or a foreign key as NOT VALID, and validate it in another transaction."
                         + " SET NOT NULL reads no rows after such a check. Build a unique index CONCURRENTLY first.";
         };
-    }
-
-    /**
-     * Old writes are gone, up to a moment at which only that Job had changed anything. A new pod that deletes data, or a store that
-     * starts empty, would do so later.
-     */
-    Optional<FoundCause> ofLoss() {
-        var tasks = Task.of(facts);
-        if (tasks.isEmpty()) {
-            return Optional.empty();
-        }
-        var keys = Ledger.of(facts.history).lost();
-        var writes = Ledger.writes(facts.history).filter(Op::acknowledged).toList();
-        var lost = writes.stream()
-                .filter(write -> keys.contains(write.key()))
-                .mapToLong(Op::ended)
-                .summaryStatistics();
-        var writers = writes.stream()
-                .filter(write -> keys.contains(write.key()))
-                .map(Op::client)
-                .distinct()
-                .toList();
-        var firstKept = writes.stream()
-                .filter(write -> writers.contains(write.client()) && write.ended() > lost.getMax())
-                .mapToLong(Op::ended)
-                .min()
-                .orElse(Spans.NEVER);
-        var running = tasks.stream()
-                .filter(task -> task.alive().touches(lost.getMax(), firstKept))
-                .toList();
-        if (lost.getMin() >= facts.fault || running.size() != 1) {
-            return Optional.empty();
-        }
-        var task = running.get(0);
-        var step = lost.getMax() >= facts.rollback ? facts.rollback : facts.fault;
-        var alone = facts.workloads.stream()
-                .flatMap(workload -> workload.pods().stream())
-                .filter(pod -> !task.pods().pods().contains(pod))
-                .flatMap(pod -> Stream.concat(Stream.of(pod.created(), pod.stopped()), pod.exits().stream()))
-                .noneMatch(change -> change >= step && change <= firstKept);
-        return Optional.of(
-                        FoundCause.of(
-                                        "migration-loses-data",
-                                        task.pods(),
-                                        task.title()
-                                                + ", removed or changed stored records: writes from before it are lost,"
-                                                + " and all later ones are intact.")
-                                .advising(
-                                        "Check which rows its migration deletes or overwrites. A rollback does not restore them."))
-                .filter(any -> alone
-                        && task.alive().contains(lost.getMax())
-                        && firstKept <= task.alive().end() + Facts.BLUR);
     }
 
     /** A Job that succeeds when it is retried stops nothing. Nor does every failed one: Helm awaits only its hooks. */

@@ -8,6 +8,7 @@ import static aeterna.chaos.audit.cause.MigrationRivals.rollOut;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.PodState.PodStep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,75 @@ class MigrationCausesTest {
         hook(scene).ends(5, 0);
 
         assertThat(text(scene.lost(1, 3))).isEmpty();
+    }
+
+    private void startWithMigration() {
+        scene.workload("web", 2).upgrading(VersionRivals.NEW_IMAGE);
+        scene.successor("web", "b")
+                .is(0.5, PodStep.CREATING)
+                .initializes(2, "migrate")
+                .is(8, PodStep.UNREADY)
+                .is(16, PodStep.READY);
+        scene.pod("web-1").stops(16.1, 19, 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        5   | The init container migrate of a new pod of Deployment web removed
+        7.5 | A new pod of Deployment web, before it was Ready, removed
+        12  | The container main of a new pod of Deployment web, before it was Ready, removed
+        """)
+    void aLossWhileAPodStartsNamesItsContainerOnlyIfNoOtherMayHaveRun(double until, String expected) {
+        startWithMigration();
+
+        assertThat(text(scene.lost(-5, until))).startsWith("migration-loses-data: " + expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-5, 0.2", "-5, 16.05", "-5, 30", "3, 5"})
+    void aStartIsNotBlamedForALossAtAnotherTime(double from, double until) {
+        startWithMigration();
+
+        assertThat(text(scene.lost(from, until))).doesNotContain("migration");
+    }
+
+    @Test
+    void aStartIsNotBlamedBesideARestartedStore() {
+        startWithMigration();
+        scene.workload("db", 1).pod("db-1").restarts(4, 1, "Error").is(5, PodStep.READY);
+
+        assertThat(text(scene.lost(-5, 5))).doesNotContain("migration");
+    }
+
+    @Test
+    void aStartIsNotBlamedForRecordsThatWereReadAfterIt() {
+        startWithMigration();
+        var read = Scene.at(14);
+        scene.add(new Op(
+                "reader",
+                Op.Kind.READ,
+                Op.Connection.NEW,
+                read,
+                read,
+                read + 1000,
+                Op.Outcome.OK,
+                "key40",
+                "",
+                "",
+                0,
+                Op.ReadResult.FOUND));
+
+        assertThat(text(scene.lost(-5, 5))).doesNotContain("migration");
+    }
+
+    @Test
+    void aJobThatHasEndedLeavesTheLossToTheStartingPod() {
+        hook(scene).ends(5, 0);
+        rollOut(scene, 5.5);
+
+        assertThat(text(scene.lost(-5, 6.5)))
+                .contains("a new pod of Deployment web")
+                .doesNotContain("Job");
     }
 
     @Test

@@ -41,10 +41,10 @@ final class MigrationRivals {
                     .failing(3, 16, rival ? "HTTP 500" : TIMEOUT)
                     .outage();
         });
-        rivals.add("migration-loses-data", "a new pod that deletes the data when it starts", (scene, rival) -> {
+        rivals.add("migration-loses-data", "a new pod that deletes the data while it serves", (scene, rival) -> {
             hook(scene).ends(5, 0);
             rollOut(scene, 5.5);
-            return scene.lost(-5, rival ? 6.5 : 3);
+            return scene.lost(-5, rival ? 9 : 3);
         });
         rivals.add("job-failed", "a Job that succeeded when it was retried", (scene, rival) -> {
             hook(scene).ends(5, 1);

@@ -470,12 +470,20 @@ final class Scene {
             return is(seconds, step, "");
         }
 
+        ScenePod initializes(double seconds, String container) {
+            return is(seconds, PodStep.INITIALIZING, container, "");
+        }
+
         ScenePod is(double seconds, PodStep step, String message) {
+            return is(seconds, step, step == PodStep.CREATING ? "" : "main", message);
+        }
+
+        private ScenePod is(double seconds, PodStep step, String container, String message) {
             var gone = step == PodStep.TERMINATING || step == PodStep.DELETED;
             add(new Entry.PodSeen(
                     at(seconds), "shop/" + name, name, restarts, owner, node, step == PodStep.READY, gone));
             add(new Diagnostic.PodStateSeen(
-                    at(seconds), "shop/" + name, name, revision, new PodState(step, "main", message, exit)));
+                    at(seconds), "shop/" + name, name, revision, new PodState(step, container, message, exit)));
             return this;
         }
 
