@@ -63,7 +63,7 @@ final class InitCommand implements Runnable {
             paramLabel = "NAME",
             description =
                     "The name of the stack and of its Helm release (default: the name of the last source's chart or"
-                            + " directory, or the namespace for standard input).")
+                            + " project directory, or the namespace for standard input).")
     private String name;
 
     @Option(
@@ -176,10 +176,7 @@ final class InitCommand implements Runnable {
         var from = RemoteManifests.isUrl(last)
                 ? directory
                 : Path.of(last).toAbsolutePath().normalize();
-        var namesake = Files.isDirectory(from) || from.toString().endsWith(".tgz")
-                ? from
-                : Optional.ofNullable(from.getParent()).orElse(from);
-        var stack = named(remote.containsKey(last) ? remote.get(last).name() : SourceListDraft.baseName(namesake));
+        var stack = named(remote.containsKey(last) ? remote.get(last).name() : SourceListDraft.stackName(from));
         try {
             return new SourceListDraft(stack, sources, remote, values, set, directory)
                     .verifiedText(schema(directory), cliContext.programs(), context());

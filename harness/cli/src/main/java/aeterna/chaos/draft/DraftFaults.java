@@ -8,6 +8,7 @@ import aeterna.chaos.plan.DeclaredExperiments;
 import aeterna.chaos.yaml.YamlText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** Builds each kind of experiment for a target, with the limit that a sound stack can keep in it. */
@@ -55,6 +56,14 @@ final class DraftFaults {
     /** The limit that fits every fault. */
     DraftLimit longest() {
         return longest;
+    }
+
+    /** The single pod whose node failure makes that limit so long; empty if another fault needs it. */
+    Optional<DraftTarget> slowestToReplace() {
+        return targets.stream()
+                .filter(target -> target.single()
+                        && limits.after(FailureMode.SILENT, target).equals(Optional.of(longest.time())))
+                .findFirst();
     }
 
     boolean isStuck(DraftTarget target) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
@@ -45,6 +46,12 @@ public record SourceListDraft(
         List<Path> values,
         List<String> set,
         Path directory) {
+    /** Names that say only what a directory holds, or for which environment. Every project would get the same stack and namespace. */
+    private static final Pattern LAYOUT =
+            Pattern.compile("(?i)[._]?((k8s|kube|kubernetes|helm|charts?|kustomize|manifests?|templates"
+                    + "|ya?mls?|deploy|deployments?|config|infra|ops|gitops|bases?|overlays?|envs?|environments?"
+                    + "|default|local|dev|development|staging|prod|production)[-_]?)+");
+
     /** Whether a source is a chart's directory or archive. */
     public static boolean isLocalChart(String source) {
         return !RemoteManifests.isUrl(source) && SourceFormat.of(Path.of(source)) == SourceFormat.HELM;
@@ -210,8 +217,18 @@ public record SourceListDraft(
         return SourceFormat.of(path) + ": " + YamlText.of(StackDraft.relative(path, directory));
     }
 
+    /** The name of that source's chart, or else of the nearest directory that is named after the application. */
+    public static String stackName(Path source) {
+        var namesake = Files.isDirectory(source) || source.toString().endsWith(".tgz") ? source : source.getParent();
+        return Stream.iterate(namesake, path -> path != null && path.getFileName() != null, Path::getParent)
+                .map(SourceListDraft::baseName)
+                .filter(name -> !LAYOUT.matcher(name).matches())
+                .findFirst()
+                .orElse("");
+    }
+
     /** The name of a chart, without its version, or else of a directory. */
-    public static String baseName(Path path) {
+    private static String baseName(Path path) {
         return Optional.of(path.resolve(SourceFormat.CHART))
                 .filter(Files::isRegularFile)
                 .flatMap(chart -> Yaml.readAll(chart).stream().findFirst())

@@ -157,7 +157,7 @@ public record StackDraft(
                         new DraftAuditErrors(targets, written(clients), namespace)
                                 .experiments(manifests.objects(), context.topology(), faults),
                         faults);
-        var times = new DraftTimes(targets, faults.longest().time());
+        var times = new DraftTimes(targets, faults.longest().time(), faults.slowestToReplace());
         var byName = new DraftDefaultFaults(StackWorkloads.of(manifests.in(namespace), namespace), context.file());
 
         var lines = new ArrayList<String>();
@@ -271,7 +271,7 @@ public record StackDraft(
         var lines = new ArrayList<>(List.of("promises:"));
         for (var promise : PromiseCatalog.load().all()) {
             var summary = Key.plainText(promise.description()).replaceFirst("(?s)\\.( .*)?$", "");
-            var hint = GUESSED + StringUtils.uncapitalize(summary);
+            var hint = GUESSED + times.reasonFor(promise.name()).orElse(StringUtils.uncapitalize(summary));
             if (promise.scope() == PromiseDescriptor.PromiseScope.REQUIRED) {
                 lines.add("  " + promise.name() + ": " + limits.getOrDefault(promise.name(), promise.example()) + hint);
             } else if (promise.name().equals("noDataLoss") && !writers.isEmpty()) {

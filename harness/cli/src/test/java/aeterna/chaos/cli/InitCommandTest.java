@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class InitCommandTest {
@@ -47,6 +49,45 @@ class InitCommandTest {
                 new CliContext(real.home(), real.environment(), real.console(), real.clock(), programs));
         new CommandLine(command).parseArgs(arguments);
         command.run();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop/k8s, shop",
+        "shop/deploy/overlays/prod, shop",
+        "shop/.helm-chart, shop",
+        "shop/k8s/billing, billing",
+        "shop/devices, devices"
+    })
+    void theStackIsNamedAfterTheApplication(String directory, String name) throws IOException {
+        var manifests = Files.createDirectories(folder.resolve(directory));
+        Files.writeString(manifests.resolve("web.yaml"), WEB);
+        var stack = folder.resolve("stack.yaml");
+
+        init(new FakePrograms(), manifests.toString(), "--output=" + stack);
+
+        assertThat(Files.readAllLines(stack)).contains("stack: " + name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aLimitOfMinutesHasItsReason(int replicas, boolean single) throws IOException {
+        var manifest = Files.writeString(folder.resolve("web.yaml"), WEB + """
+
+            ---
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec: {replicas: %d, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: web, image: web:1}]}}}
+            """.formatted(replicas));
+        var stack = folder.resolve("stack.yaml");
+
+        init(new FakePrograms(), manifest.toString(), "--output=" + stack);
+
+        assertThat(Files.readAllLines(stack))
+                .filteredOn(line -> line.startsWith("  recoveryTime:"))
+                .singleElement()
+                .matches(line -> line.contains("390s") == single && line.contains("node failure") == single);
     }
 
     @Test
