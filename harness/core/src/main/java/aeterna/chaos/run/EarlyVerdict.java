@@ -1,6 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.check.LoginOutages;
+import aeterna.chaos.check.Outages;
 import aeterna.chaos.check.UsedUpRateLimits;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -121,11 +122,12 @@ final class EarlyVerdict {
         judgeAfter(Collections.max(List.of(LONGEST_INTERVAL, time.since(now).multipliedBy(PAUSE_PER_EFFORT))), promise);
     }
 
-    /** Volumes that only a testbed cannot move may still excuse it, and so may a rate limit. */
+    /** Volumes that only a testbed cannot move may still excuse it, and so may a rate limit. Failed reads may prove to be damaged data. */
     private void announce(String miss, Promise promise, Finding finding, History history) {
         if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()
                 && UsedUpRateLimits.excuse(promise, finding, history, promise::judge)
-                        .isEmpty()) {
+                        .isEmpty()
+                && promise.judge(Outages.ifRecordsAreUnreadable(history)).verdict() == Verdict.BROKEN) {
             progress.report("already BROKEN: " + miss);
         }
     }

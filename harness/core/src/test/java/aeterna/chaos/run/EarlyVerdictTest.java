@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
@@ -46,6 +50,42 @@ class EarlyVerdictTest extends RunnerRig {
                 .matches("already BROKEN: PUT / failed with connection refused for 2[01].* s \\(limit 20 s\\)");
         assertThat(secondsUntil(Phase.READ_BACK, result)).isBetween(60L, 62L);
         assertThat(result.findings()).extracting(Finding::reason).containsExactly(Reason.NEVER_RECOVERED, Reason.NONE);
+    }
+
+    /** The read-back may show that those records are damaged, and the result then has no missed recovery time. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "3, false"})
+    void announcesFailedReadsOnlyIfOtherRecordsFailToo(int everyNthKey, boolean announced) {
+        var spacing = Duration.ofMillis(100);
+        var reader = new Client("GET /", Op.Kind.READ, Op.Connection.NEW, spacing, ofSeconds(2), 25);
+        rig.observers.add(recorder -> {
+            recorder.record(new Entry.ClientBegan(rig.time.nanos(), reader));
+            for (var i = 0; i < 2000; i++) {
+                var due = rig.time.nanos() + i * spacing.toNanos();
+                var key = i % 6;
+                rig.time.at(due + 1000, () -> {
+                    var fails = rig.fault.injected() && key % everyNthKey == 0;
+                    recorder.record(new Op(
+                            reader.name(),
+                            reader.kind(),
+                            Op.Connection.NEW,
+                            due,
+                            due,
+                            due + 1000,
+                            fails ? Op.Outcome.FAIL : Op.Outcome.OK,
+                            "key" + key,
+                            fails ? "HTTP 500" : "",
+                            "",
+                            0,
+                            fails ? Op.ReadResult.UNCHECKED : Op.ReadResult.FOUND));
+                });
+            }
+            return () -> {};
+        });
+
+        assertThat(run(down(0)).history().first(RunEvent.RecoveryOverdue.class)).isPresent();
+        assertThat(rig.progress.stream().anyMatch(line -> line.contains("already BROKEN")))
+                .isEqualTo(announced);
     }
 
     @Test

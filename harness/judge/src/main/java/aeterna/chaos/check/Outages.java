@@ -186,6 +186,28 @@ public final class Outages {
         }
     }
 
+    /**
+     * The history as if the read-back had found each record unreadable whose last read failed before its client read another one.
+     * Until the read-back, their errors look like an outage.
+     */
+    public static History ifRecordsAreUnreadable(History history) {
+        var reads = history.all(Op.class)
+                .filter(op -> op.kind() == Op.Kind.READ && !op.key().isEmpty())
+                .toList();
+        var lastFound = reads.stream()
+                .filter(op -> op.readResult() == Op.ReadResult.FOUND)
+                .collect(Collectors.toMap(Op::key, Op::scheduled, Math::max));
+        var lastServed = reads.stream().filter(Op::ok).collect(Collectors.toMap(Op::client, Op::scheduled, Math::max));
+        var failed = reads.stream()
+                .filter(op -> op.outcome() == Op.Outcome.FAIL
+                        && op.scheduled() > lastFound.getOrDefault(op.key(), Long.MIN_VALUE)
+                        && op.scheduled() < lastServed.getOrDefault(op.client(), Long.MIN_VALUE))
+                .collect(Collectors.toSet());
+        return new History(history.entries().stream()
+                .map(entry -> entry instanceof Op op && failed.contains(op) ? op.asServed() : entry)
+                .toList());
+    }
+
     Client client() {
         return client;
     }
