@@ -13,7 +13,6 @@ import aeterna.chaos.report.ExperimentResult;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Summary;
 import aeterna.chaos.report.VerdictConditions;
-import io.qameta.allure.AllureResultsWriter;
 import io.qameta.allure.FileSystemResultsWriter;
 import io.qameta.allure.model.Attachment;
 import io.qameta.allure.model.Parameter;
@@ -23,7 +22,6 @@ import io.qameta.allure.model.StatusDetails;
 import io.qameta.allure.model.StepResult;
 import io.qameta.allure.model.TestResult;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +52,7 @@ record AllureResults(Report report) {
             var id = id(report.folder().name() + "/" + (i + 1));
             clear(folder, id);
             var result = result(history, id);
-            result.setAttachments(attachments(history, id, folder, writer));
+            result.setAttachments(attachments(history, id, folder));
             writer.write(result);
         }
         for (var line : report.incomplete()) {
@@ -217,27 +215,33 @@ record AllureResults(Report report) {
                 .setStop(at);
     }
 
-    private List<Attachment> attachments(History history, String id, Path folder, AllureResultsWriter writer)
-            throws IOException {
+    private List<Attachment> attachments(History history, String id, Path folder) throws IOException {
         var attachments = new ArrayList<Attachment>();
 
         var summary = id + "-summary.json";
         Files.writeString(folder.resolve(summary), Summary.of(List.of(history)).json());
         attachments.add(attachment("summary", summary, "application/json"));
 
-        // Allure needs a copy, which would double the size of a run whose attempts are HELD.
+        // An archive of the run stores a link as a copy, which would double its size if every attempt had them.
         var evidence = history.judged().verdict() == Verdict.HELD ? List.<Path>of() : report.evidence(history);
         for (var i = 0; i < evidence.size(); i++) {
             var name = evidence.get(i).getFileName().toString();
             var dot = name.lastIndexOf('.');
             var suffix = dot < 0 ? ".txt" : name.substring(dot).replaceAll("[^A-Za-z0-9.]", "_");
             var source = id + "-evidence-" + (i + 1) + suffix;
-            try (InputStream content = Files.newInputStream(evidence.get(i))) {
-                writer.write(source, content);
-            }
+            link(folder.resolve(source), evidence.get(i));
             attachments.add(attachment(name, source, suffix.equals(".json") ? "application/json" : "text/plain"));
         }
         return attachments;
+    }
+
+    /** Allure reads attachments only from its own directory. A hard link puts them there without storing them twice. */
+    private static void link(Path link, Path file) throws IOException {
+        try {
+            Files.createLink(link, file.toRealPath());
+        } catch (IOException | UnsupportedOperationException noLinks) {
+            Files.copy(file, link);
+        }
     }
 
     private static Attachment attachment(String name, String source, String type) {

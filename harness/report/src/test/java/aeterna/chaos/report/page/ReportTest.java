@@ -206,6 +206,15 @@ class ReportTest {
             assertThat(full.folder().allure().resolve(attachment.get("source").asString()))
                     .isNotEmptyFile();
         }
+        var attached = full.folder()
+                .allure()
+                .resolve(statuses.get("failed")
+                        .get("attachments")
+                        .get(1)
+                        .get("source")
+                        .asString());
+        assertThat(Files.isSameFile(attached, full.evidence(SampleRun.broken()).get(0)))
+                .isTrue();
     }
 
     /** What Allure calls one test over the nights, in both of its generations: an id, and parameters that are not excluded. */
