@@ -11,7 +11,6 @@ import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.ReleaseEvent;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -82,24 +81,25 @@ public final class ReleaseMeter {
             return ObjectUtils.max(starved.inGap(began, ended), saturated.between(began, ended));
         };
         return new ReleaseEvent.StepDisruption(
-                ServiceRecovery.of(history, ServedTime.of(history)).stream()
+                ServiceMeter.longest(ServiceRecovery.of(history, ServedTime.of(history)).stream()
                         .filter(recovery -> recovery.disruptions().stream()
                                 .limit(1)
                                 .anyMatch(disruption -> step.contains(disruption.began())))
-                        .map(ServiceRecovery::took)
-                        .max(Comparator.naturalOrder())
-                        .orElse(Duration.ZERO),
-                longest(clients, requests -> step.downtime(requests, outage -> Duration.ZERO)),
-                (int) clients.stream()
-                        .flatMap(requests -> requests.observed().stream().filter(requests::failed))
+                        .map(ServiceRecovery::took)),
+                step.downtime(clients, outage -> Duration.ZERO),
+                (int) ServiceMeter.failed(clients)
                         .filter(op -> step.contains(op.scheduled()))
                         .count(),
-                longest(clients, requests -> step.downtime(requests, ofHost)));
+                step.downtime(clients, ofHost));
     }
 
     private record StepPeriod(long from, long until) {
         boolean contains(long moment) {
             return moment >= from && moment < until;
+        }
+
+        Duration downtime(List<Outages> clients, Function<Outage, Duration> excused) {
+            return ServiceMeter.longest(clients.stream().map(requests -> downtime(requests, excused)));
         }
 
         /** An outage that spans both steps is divided between them. A pause without a bad request is the host's. */
@@ -116,10 +116,6 @@ public final class ReleaseMeter {
                     })
                     .reduce(Duration.ZERO, Duration::plus);
         }
-    }
-
-    private static Duration longest(List<Outages> clients, Function<Outages, Duration> downtime) {
-        return clients.stream().map(downtime).max(Comparator.naturalOrder()).orElseThrow();
     }
 
     /** The pods show this whatever tool deployed the release, and whether or not a manifest names the workload. */

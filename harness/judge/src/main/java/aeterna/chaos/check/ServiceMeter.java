@@ -4,11 +4,13 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.ServiceLevels;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Computes the service levels that every result reports. */
 public final class ServiceMeter {
@@ -27,26 +29,25 @@ public final class ServiceMeter {
                 fault.getAsLong() - history.began().judging().baseline().toNanos(),
                 fault.getAsLong(),
                 end.getAsLong(),
-                recoveries.stream()
-                        .map(ServiceRecovery::took)
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow(),
+                longest(recoveries.stream().map(ServiceRecovery::took)),
                 recoveries.stream().noneMatch(recovery -> recovery.ending() == ServiceRecovery.Ending.NOT_RECOVERED),
-                clients.stream()
-                        .map(requests -> ClientDowntime.of(requests).measured())
-                        .max(Comparator.naturalOrder())
-                        .orElseThrow(),
+                longest(clients.stream()
+                        .map(requests -> ClientDowntime.of(requests).measured())),
                 clients.stream()
                         .mapToInt(requests -> requests.observed().size())
                         .sum(),
-                clients.stream()
-                        .mapToInt(requests -> (int) requests.observed().stream()
-                                .filter(requests::failed)
-                                .count())
-                        .sum(),
+                (int) failed(clients).count(),
                 latency(clients, requests -> LatencyPeriod.baseline(requests, history)),
                 latency(clients, requests -> LatencyPeriod.DURING.of(requests, history)),
                 latency(clients, requests -> LatencyPeriod.AFTER.of(requests, history))));
+    }
+
+    static Duration longest(Stream<Duration> times) {
+        return times.max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    }
+
+    static Stream<Op> failed(List<Outages> clients) {
+        return clients.stream().flatMap(requests -> requests.observed().stream().filter(requests::failed));
     }
 
     static ServiceLevels.Latency latency(List<Outages> clients, Function<Outages, List<Op>> period) {
