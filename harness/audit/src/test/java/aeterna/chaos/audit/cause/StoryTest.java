@@ -23,6 +23,15 @@ class StoryTest {
     }
 
     @Test
+    void aPodThatServesThroughItsGracePeriodHasOnlyBegunToStop() {
+        scene.workload("web", 1).hits("web-1").pod("web-1").stops(0, 4, 0);
+
+        assertThat(scene.failing(4, 20, Scene.REFUSED).outage().events())
+                .anyMatch(event -> event.after().isZero() && event.text().contains("began to stop"))
+                .noneMatch(event -> event.text().contains("stopped"));
+    }
+
+    @Test
     void anOutageThatBeginsLateInAFaultShowsItsStart() {
         scene.workload("web", 2).hits("web-1").heldUntil(50, new Undo.ThawPods(new TreeSet<>()));
         scene.pod("web-1").is(3, PodStep.UNREADY).restarts(6, 1, "Error").is(9, PodStep.READY);
