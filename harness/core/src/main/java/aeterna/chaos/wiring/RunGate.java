@@ -107,21 +107,24 @@ public record RunGate(GatePolicy policy, Console console) {
                                 .map(any -> "the other experiments, because the run ended with the upgrade")
                                 .stream())
                 .toList();
-        // A failed gate needs no further evidence.
-        result = result.worse().isEmpty() ? result.and(List.of(), left) : result.without(left);
         for (var shard : shards) {
             result = result.and(shard.worse(), shard.unproven());
         }
+        // A failed gate needs no further evidence.
+        result = result.failed() ? result.without(left) : result.and(List.of(), left);
         // Only a run that left experiments unfinished lists those that pass.
         var proven = run.series().stream()
                 .filter(series ->
                         !unfinished.isEmpty() && !unfinished.containsKey(series.scenario()) && rules.passes(series))
                 .map(Series::scenario)
                 .toList();
-        // Further trials would not test what was left out.
+        // Further trials would not test what was left out, or correct an experiment.
         var lacksEvidence = untested.isEmpty()
+                && run.series().stream()
+                        .noneMatch(series ->
+                                !series.asExpected() && series.decisive().needsCorrection())
                 && UpgradeComparison.unprovenMigration(run.histories()).isEmpty()
-                && result.worse().isEmpty()
+                && !result.failed()
                 && !result.unproven().isEmpty();
         var next = lacksEvidence ? Optional.of(Words.sentence(nextStep(run))) : Optional.<String>empty();
         new GateText(console.layout()).of(result, proven, next).forEach(console.out()::println);
