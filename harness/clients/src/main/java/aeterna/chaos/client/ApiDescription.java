@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Problem;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -25,8 +26,10 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
     /**
      * One method of one path.
      *
+     * @param collection the route of the records that it may create; empty if it creates none
      * @param obstacle why no request could be generated; otherwise empty
      * @param requests the alternatives, the most promising first
+     * @param fallbacks guesses at what the document does not say, for the case that none of the requests works
      * @param limits those of the fields in its body
      * @param fields the paths of the fields that a successful answer may have, such as {@code items.[].id}
      * @param requiredFields those that it must have
@@ -34,8 +37,10 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
     public record ApiOperation(
             String method,
             String path,
+            String collection,
             String obstacle,
             List<ApiRequest> requests,
+            List<ApiRequest> fallbacks,
             List<ApiLimit> limits,
             List<String> fields,
             Set<String> requiredFields) {
@@ -69,7 +74,14 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
 
         /** Whether it reads one record of what that operation creates. */
         public boolean readsRecordOf(ApiOperation creation) {
-            return method.equals("GET") && creation.method.equals("POST") && route().equals(creation.route() + "/*");
+            return method.equals("GET") && !creation.collection.isEmpty() && route().equals(creation.collection + "/*");
+        }
+
+        /** The parameter at the end of its path, if that gives a new record its name. */
+        public Optional<String> newName() {
+            return Optional.of(path)
+                    .filter(_ -> !collection.isEmpty() && !collection.equals(route()))
+                    .map(text -> text.substring(text.lastIndexOf('{') + 1, text.lastIndexOf('}')));
         }
 
         @Override
@@ -110,7 +122,12 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
      * @param field what the document calls the id
      * @param example the document's own value; may be empty
      */
-    public record RecordReference(String collection, String field, boolean inPath, String example) {}
+    public record RecordReference(String collection, String field, boolean inPath, String example) {
+        /** The parameter {@code order_slug} may be called {@code slug} in the record. */
+        public String lastWord() {
+            return field.replaceFirst(".*([_-]|(?<=[a-z])(?=[A-Z]))", "").toLowerCase(Locale.ROOT);
+        }
+    }
 
     /** Parses a document with the reader on the class path. */
     public static ApiDescription read(String name, String text, Optional<String> basePath) {

@@ -100,6 +100,14 @@ final class ApiCall {
                         reference -> reference.getValue().collection().length()));
     }
 
+    /** Whether its path names that record below another one. */
+    boolean hasParentInPath(RecordReference record) {
+        return record.inPath()
+                && request.references().values().stream()
+                        .anyMatch(
+                                parent -> parent.inPath() && record.collection().startsWith(parent.collection() + "/"));
+    }
+
     /** Whether its path ends with a record's id. A request below a record, such as an action, answers with something else. */
     boolean answersWithRecord() {
         return subject().isPresent() && operation.route().endsWith("*");

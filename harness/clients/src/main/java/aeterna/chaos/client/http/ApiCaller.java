@@ -120,7 +120,7 @@ final class ApiCaller implements AutoCloseable {
         var collection = call.subject().orElseThrow().getValue().collection();
         var records = round.without(collection);
         creations.stream()
-                .filter(creation -> creation.operation.route().equals(collection))
+                .filter(creation -> creation.operation.collection().equals(collection))
                 .findFirst()
                 .ifPresent(creation -> callOn(creation, records));
         return records;
@@ -141,10 +141,12 @@ final class ApiCaller implements AutoCloseable {
 
     private Optional<String> id(ApiCall call, RecordReference reference, KnownRecords records) {
         var safe = call.operation.safe();
-        // A POST may return the record that exists already, such as the user's cart.
+        // A POST may return the record that exists already, such as the user's cart. Below a new parent, ids may start
+        // again.
         var own = records.createdId(reference)
                 .filter(id -> safe
                         || call.role == CallRole.CREATE
+                        || call.hasParentInPath(reference)
                         || !kept.createdId(reference).equals(Optional.of(id)));
         if (own.isPresent() || !(safe || (!reference.inPath() && scope.isCatalogue(reference.collection())))) {
             return own;
@@ -174,7 +176,7 @@ final class ApiCaller implements AutoCloseable {
             return new SentCall(call.result(failure(answer), sent.reply().error()), answer, sent.loggedOut());
         }
         if (call.role == CallRole.CREATE) {
-            records.created(call.operation.route(), answer, sentFields(call, key, values));
+            records.created(call.operation.collection(), answer, sentFields(call, key, values));
         } else if (call.role == CallRole.LIST && !call.request.optionalFields()) {
             records.listed(call.operation.route(), answer);
         }
@@ -204,7 +206,10 @@ final class ApiCaller implements AutoCloseable {
         } catch (JacksonException _) {
             // An id with a quote in it leaves only the answer to name the record.
         }
-        return new KnownRecords.SentFields(names, fields);
+        var letters = Placeholder.LETTERS.toString();
+        var newName = call.operation.newName();
+        newName.ifPresent(name -> fields.put(name, new KnownRecords.SentValue(filled.apply(letters), letters)));
+        return new KnownRecords.SentFields(names, fields, newName);
     }
 
     private HttpStep step(ApiCall call) {

@@ -2,11 +2,10 @@ package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.ApiDescription;
 import aeterna.chaos.client.ApiDescription.ApiOperation;
-import aeterna.chaos.client.http.ApiCaller.SentCall;
+import aeterna.chaos.client.ApiDescription.ApiRequest;
 import aeterna.chaos.client.http.ApiScope.CallRole;
 import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.OperationResult.CallOutcome;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -14,28 +13,28 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the generated requests that work every time, and that harm neither the client's session nor other records. Used once. */
 final class ApiDiscovery {
     /** The rounds that confirm the requests take about as long again. */
-    private static final Duration SEARCH = Duration.ofSeconds(40);
+    private static final Duration SEARCH = Duration.ofSeconds(90);
 
     /** They expose a request that works only once, or only by chance. */
     private static final int CONFIRMATIONS = 2;
 
-    /** The records that are read after an operation of unknown reach. */
-    private static final int MOST_SENTINELS = 20;
+    /** No other values help against these. Guesses would only wait for the timeout, or use up a limit. */
+    private static final Set<Integer> HOPELESS = Set.of(HttpAnswer.NONE.status(), 401, 405, 429, 501);
 
     private final HttpPlanEndpoint client;
     private final ApiDescription api;
     private final ApiScope scope;
-    private final Map<String, String> harmful;
+    private final HarmGuard guard;
     private final Timekeeper time;
     private final long began;
 
@@ -44,14 +43,8 @@ final class ApiDiscovery {
     private final List<ApiCall> creations = new ArrayList<>();
     private final Map<String, String> reasons = new HashMap<>();
 
-    /** Each is an operation's identity, and whether the request has optional fields. */
-    private final Set<List<Object>> settled = new HashSet<>();
-
-    /** Reads of kept records, with their answers. That of a record that changes by itself is empty. */
-    private final Map<ApiCall, Optional<String>> sentinels = new LinkedHashMap<>();
-
-    private Optional<ApiCall> sessionProbe = Optional.empty();
-    private boolean harmed;
+    /** By operation, the requests that have been sent. */
+    private final Map<String, Set<ApiRequest>> tried = new HashMap<>();
 
     /** @param harmful the reasons by operation, from earlier experiments. It adds those that it finds */
     ApiDiscovery(
@@ -59,7 +52,7 @@ final class ApiDiscovery {
         this.client = client;
         this.api = api;
         this.scope = scope;
-        this.harmful = harmful;
+        guard = new HarmGuard(client, harmful);
         this.time = time;
         began = time.nanos();
     }
@@ -75,7 +68,7 @@ final class ApiDiscovery {
             }
             search(caller, CallRole.LIST);
             search(caller, CallRole.READ);
-            watchRecords(caller);
+            guard.watch(caller, readsOfCreatedRecords());
             caller.newRound();
             for (var call : calls()) {
                 if (call.role == CallRole.LIST || call.role == CallRole.CREATE) {
@@ -86,16 +79,15 @@ final class ApiDiscovery {
             // A read may need the effect of a change, as an invoice needs a payment.
             api.operations().stream()
                     .filter(operation -> scope.role(operation) == CallRole.READ)
-                    .forEach(read -> settled.removeAll(List.of(variant(read, true), variant(read, false))));
-            working.forEach(call -> settled.add(variant(call.operation, call.request.optionalFields())));
+                    .forEach(read -> tried.remove(read.identity()));
             search(caller, CallRole.READ);
             search(caller, CallRole.DELETE);
             searchVariants(caller);
-            for (var round = 0; round < CONFIRMATIONS && !harmed; round++) {
+            for (var round = 0; round < CONFIRMATIONS && !guard.sawHarm(); round++) {
                 confirm(caller);
             }
         }
-        return !harmed;
+        return !guard.sawHarm();
     }
 
     ApiCaller caller(Duration timeout) {
@@ -130,67 +122,96 @@ final class ApiDiscovery {
     Optional<String> firstFailure(CallRole role) {
         return api.operations().stream()
                 // One that lacks a record only shows the failure of another one.
-                .sorted(Comparator.comparing(operation -> !settled.contains(variant(operation, false))))
+                .sorted(Comparator.comparing(operation -> tried(operation).isEmpty()))
                 .filter(operation -> scope.role(operation) == role
                         && reasons.containsKey(operation.identity())
-                        && working.stream().noneMatch(call -> call.operation.equals(operation)))
+                        && working(operation).findAny().isEmpty())
                 .findFirst()
                 .map(operation -> operation + ": " + reasons.get(operation.identity()));
     }
 
     private Optional<String> objection(ApiOperation operation) {
-        return Optional.ofNullable(harmful.get(operation.identity())).or(() -> scope.objection(operation));
+        return guard.objection(operation).or(() -> scope.objection(operation));
     }
 
-    private static List<Object> variant(ApiOperation operation, boolean optionalFields) {
-        return List.of(operation.identity(), optionalFields);
+    private Set<ApiRequest> tried(ApiOperation operation) {
+        return tried.computeIfAbsent(operation.identity(), _ -> new HashSet<>());
+    }
+
+    private Stream<ApiCall> working(ApiOperation operation) {
+        return working.stream().filter(call -> call.operation.equals(operation));
     }
 
     private void search(ApiCaller caller, CallRole role) throws InterruptedException {
-        for (var operation : api.operations()) {
-            if (scope.role(operation) == role && objection(operation).isEmpty()) {
-                // The first record of a collection is the one that is read, and it should have all fields.
-                search(caller, operation, true);
-                search(caller, operation, false);
+        var operations = api.operations().stream()
+                .filter(operation ->
+                        scope.role(operation) == role && objection(operation).isEmpty())
+                // The guard checks consecutive queries at once.
+                .sorted(Comparator.comparing(operation -> !ApiScope.isQuery(operation)))
+                .toList();
+        for (var operation : operations) {
+            // The first record of a collection is the one that is read, and it should have all fields.
+            search(caller, operation, true);
+            search(caller, operation, false);
+            if (working(operation).findAny().isEmpty()) {
+                var sentNothing = tried(operation).isEmpty();
+                // The error of a guess says less than that of a documented request.
+                firstThatWorks(caller, operation, operation.fallbacks())
+                        .filter(_ -> sentNothing)
+                        .ifPresent(error -> reasons.put(operation.identity(), error));
             }
         }
+        guard.checkRecords(caller);
     }
 
     private void search(ApiCaller caller, ApiOperation operation, boolean optionalFields) throws InterruptedException {
-        if (settled.contains(variant(operation, optionalFields))) {
-            return;
+        if (working(operation).noneMatch(call -> call.request.optionalFields() == optionalFields)) {
+            var requests = operation.requests().stream()
+                    .filter(request -> request.optionalFields() == optionalFields
+                            && request.choice().isEmpty())
+                    .toList();
+            firstThatWorks(caller, operation, requests).ifPresent(error -> reasons.put(operation.identity(), error));
         }
-        var waits = false;
-        for (var request : operation.requests()) {
-            if (request.optionalFields() != optionalFields || !request.choice().isEmpty() || !searching()) {
+    }
+
+    /** Adds it to those that work. Returns the first error. */
+    private Optional<String> firstThatWorks(ApiCaller caller, ApiOperation operation, List<ApiRequest> requests)
+            throws InterruptedException {
+        var error = Optional.<String>empty();
+        for (var request : requests) {
+            if (tried(operation).contains(request)) {
                 continue;
             }
             requireUninterrupted();
             var call = new ApiCall(operation, request, scope.role(operation));
-            var sent = caller.call(call);
-            // Without an answer, it may only wait for a record that does not exist yet.
-            var unsent = sent.result().outcome() == CallOutcome.NOT_EXERCISED
-                    && sent.answer().status() <= 0;
-            waits |= unsent;
-            if (sent.worked() || !waits) {
-                settled.add(variant(operation, optionalFields));
+            guard.before(caller, call);
+            if (!searching()) {
+                break;
             }
-            if (!unsent) {
-                guard(caller, call, sent);
+            var sent = caller.call(call);
+            var status = sent.answer().status();
+            // Without an answer, it may only wait for a record that does not exist yet.
+            if (sent.result().outcome() != CallOutcome.NOT_EXERCISED || status > 0) {
+                tried(operation).add(request);
+                guard.after(caller, call, sent);
+                if (HOPELESS.contains(status)) {
+                    tried(operation).addAll(operation.fallbacks());
+                }
             }
             if (sent.worked()) {
                 working.add(call);
                 if (call.role == CallRole.CREATE) {
                     creations.add(call);
                 }
-                return;
+                break;
             }
-            reasons.put(operation.identity(), sent.result().text());
+            error = error.or(() -> Optional.of(sent.result().text()));
         }
+        return error;
     }
 
     private boolean searching() {
-        return !harmed && time.since(began).compareTo(SEARCH) <= 0;
+        return !guard.sawHarm() && time.since(began).compareTo(SEARCH) <= 0;
     }
 
     /** The confirmations remove the values of an enum that the application refuses. */
@@ -220,53 +241,10 @@ final class ApiDiscovery {
                 .toList();
     }
 
-    /** A request that failed may have had its effect too. */
-    private void guard(ApiCaller caller, ApiCall call, SentCall sent) {
-        if (call.operation.safe()) {
-            if (sessionProbe.isEmpty() && sent.worked() && caller.needsLogin(call)) {
-                sessionProbe = Optional.of(call);
-            }
-        } else if (sessionProbe
-                .filter(probe -> caller.callOnKept(probe).loggedOut())
-                .isPresent()) {
-            leaveOut(call, "ends the client's session");
-            if (client.plan().login().isEmpty()) {
-                throw new Problem(
-                        call.operation + " ended the session of the client '" + client + "', which has no 'login'",
-                        "List it under 'openapi.skip'.");
-            }
-            client.user().logOut();
-        } else if (call.subject().isEmpty()
-                && sentinels.entrySet().stream().anyMatch(one -> changed(caller, one.getKey(), one.getValue()))) {
-            leaveOut(call, "changes records of others");
-        }
-    }
-
-    private void leaveOut(ApiCall call, String reason) {
-        harmful.put(call.operation.identity(), reason);
-        harmed = true;
-    }
-
-    private void watchRecords(ApiCaller caller) {
-        working.stream()
+    private Stream<ApiCall> readsOfCreatedRecords() {
+        return working.stream()
                 .filter(read ->
-                        creations.stream().anyMatch(creation -> read.operation.readsRecordOf(creation.operation)))
-                .limit(MOST_SENTINELS)
-                .forEach(read -> {
-                    var first = caller.callOnKept(read).answer().body();
-                    var second = caller.callOnKept(read);
-                    if (second.worked()) {
-                        sentinels.put(
-                                read, Optional.of(first).filter(second.answer().body()::equals));
-                    }
-                });
-    }
-
-    private static boolean changed(ApiCaller caller, ApiCall read, Optional<String> before) {
-        var now = caller.callOnKept(read);
-        return now.worked()
-                ? before.filter(body -> !body.equals(now.answer().body())).isPresent()
-                : HttpOnce.notFound(now.answer().status());
+                        creations.stream().anyMatch(creation -> read.operation.readsRecordOf(creation.operation)));
     }
 
     private void confirm(ApiCaller caller) throws InterruptedException {

@@ -16,8 +16,8 @@ final class ApiPass {
     private static final int TRIES = 5;
     private static final Duration PAUSE = Duration.ofMillis(2500);
 
-    /** No request starts later. */
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    /** No request starts later. It leaves room for a host that is busier than during the search. */
+    private static final Duration LIMIT = Duration.ofMinutes(4);
 
     private final List<ApiCall> calls;
     private final ApiChanges changes;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /** Decides from a document alone which operations may be called, and in which order. */
 public final class ApiScope {
@@ -19,12 +20,13 @@ public final class ApiScope {
     private static final Pattern DESTROYS =
             words("delete|remove|destroy|purge|clear|clean ?up|flush|truncate|drop|wipe|prune"
                     + "|reset|restore|restart|shutdown|deactivate|disable|all|bulk");
+    private static final Pattern QUERIES = words("filter|count|search|query|list|paginate|history|validate");
 
     static final String SKIPPED = "listed under 'skip'";
 
     private final ApiSource source;
     private final Set<String> referenced;
-    private final Set<String> posted;
+    private final Set<String> creatable;
 
     /** A round calls the operations in this order. */
     enum CallRole {
@@ -42,16 +44,13 @@ public final class ApiScope {
                 .flatMap(ApiScope::references)
                 .map(RecordReference::collection)
                 .collect(Collectors.toSet());
-        posted = api.operations().stream()
-                .filter(operation -> operation.method().equals("POST"))
-                .map(ApiOperation::route)
-                .collect(Collectors.toSet());
+        creatable = api.operations().stream().map(ApiOperation::collection).collect(Collectors.toSet());
     }
 
     /** Whether the document has a record that a client may create and read by its id. */
     public static boolean hasRecords(ApiDescription api) {
         return api.operations().stream()
-                .filter(creation -> creation.obstacle().isEmpty() && !named(creation, CHANGES_SESSION))
+                .filter(creation -> creation.obstacle().isEmpty() && !changesSession(creation))
                 .anyMatch(creation -> api.operations().stream().anyMatch(read -> read.readsRecordOf(creation)));
     }
 
@@ -59,12 +58,19 @@ public final class ApiScope {
         return Pattern.compile("\\b(" + choices + ")\\b");
     }
 
-    private static boolean named(ApiOperation operation, Pattern words) {
-        return words.matcher(operation
-                        .route()
-                        .replaceAll("(?<=[a-z])(?=[A-Z])|[_-]", " ")
-                        .toLowerCase(Locale.ROOT))
+    private static boolean named(String route, Pattern words) {
+        return words.matcher(route.replaceAll("(?<=[a-z])(?=[A-Z])|[_-]", " ").toLowerCase(Locale.ROOT))
                 .find();
+    }
+
+    /** The tokens of a record that the client has created are not those of its session. */
+    private static boolean changesSession(ApiOperation operation) {
+        return named(operation.route().replace("*/tokens", "*"), CHANGES_SESSION);
+    }
+
+    /** Whether its name says that it only reads, whatever its method. */
+    static boolean isQuery(ApiOperation operation) {
+        return named(StringUtils.substringAfterLast(operation.route(), "/"), QUERIES);
     }
 
     private static Stream<RecordReference> references(ApiOperation operation) {
@@ -80,7 +86,8 @@ public final class ApiScope {
         if (operation.safe()) {
             return addressesRecord(operation) ? CallRole.READ : CallRole.LIST;
         }
-        if (operation.method().equals("POST") && referenced.contains(operation.route())) {
+        if (operation.newName().isPresent()
+                || (operation.method().equals("POST") && referenced.contains(operation.route()))) {
             return CallRole.CREATE;
         }
         return operation.method().equals("DELETE") ? CallRole.DELETE : CallRole.CHANGE;
@@ -88,7 +95,7 @@ public final class ApiScope {
 
     /** Whether no client can create its records, so that none of them is in a ledger. */
     boolean isCatalogue(String collection) {
-        return !posted.contains(collection);
+        return !creatable.contains(collection);
     }
 
     /** Why it must not be called; empty if it may be. */
@@ -99,13 +106,13 @@ public final class ApiScope {
         if (!operation.safe() && !source.writes()) {
             return Optional.of("'writes' is false");
         }
-        if (named(operation, ENDS_SESSION) || (!operation.safe() && named(operation, CHANGES_SESSION))) {
+        if (named(operation.route(), ENDS_SESSION) || (!operation.safe() && changesSession(operation))) {
             return Optional.of("may end the client's session");
         }
         if (!operation.obstacle().isEmpty()) {
             return Optional.of(operation.obstacle());
         }
-        var sweeping = !operation.method().equals("POST") || named(operation, DESTROYS);
+        var sweeping = operation.collection().isEmpty() || named(operation.route(), DESTROYS);
         return Optional.of("may change records of others")
                 .filter(any -> !operation.safe() && !addressesRecord(operation) && sweeping);
     }

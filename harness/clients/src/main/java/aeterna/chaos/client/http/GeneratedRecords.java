@@ -59,13 +59,13 @@ final class GeneratedRecords {
             for (var creation : calls) {
                 if (creation.role == CallRole.CREATE
                         && byRoute.size() < MOST_KINDS
-                        && !byRoute.containsKey(creation.operation.route())) {
+                        && !byRoute.containsKey(creation.operation.collection())) {
                     calls.stream()
                             .filter(read -> read.operation.readsRecordOf(creation.operation)
                                     && read.variant().isEmpty())
                             .findFirst()
                             .flatMap(read -> endpoint(caller, creation, read))
-                            .ifPresent(endpoint -> byRoute.put(creation.operation.route(), endpoint));
+                            .ifPresent(endpoint -> byRoute.put(creation.operation.collection(), endpoint));
                 }
             }
         }

@@ -2,7 +2,6 @@ package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.ApiDescription.RecordReference;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,8 +22,9 @@ final class KnownRecords {
      * The fields at the top of a creation's body.
      *
      * @param fresh those that are new in each request
+     * @param inPath the one of them that was in the path instead, as the name of the record
      */
-    record SentFields(Set<String> names, Map<String, SentValue> fresh) {}
+    record SentFields(Set<String> names, Map<String, SentValue> fresh, Optional<String> inPath) {}
 
     /** @param latest the answer to its creation, or to its last change */
     private record CreatedRecord(SentFields sent, HttpAnswer answer, HttpAnswer latest) {}
@@ -79,17 +79,20 @@ final class KnownRecords {
 
     /** Where the answer to a creation has the id. Only a known envelope is opened, because a nested record's id names another record. */
     Optional<Capture> idCapture(RecordReference reference) {
-        return record(reference.collection()).map(CreatedRecord::answer).flatMap(answer -> {
-            var json = answer.json();
-            var envelope = json.size() == 1 ? "$.*" : "$.data";
-            return Stream.of(
-                            captures(reference, "$"),
-                            captures(reference, envelope),
-                            Stream.of(Capture.header("Location").matching(LAST_SEGMENT)))
-                    .flatMap(some -> some)
-                    .filter(capture -> capture.from(answer).isPresent())
-                    .findFirst();
-        });
+        return record(reference.collection())
+                .filter(known -> !known.sent().inPath().equals(Optional.of(reference.field())))
+                .map(CreatedRecord::answer)
+                .flatMap(answer -> {
+                    var json = answer.json();
+                    var envelope = json.size() == 1 ? "$.*" : "$.data";
+                    return Stream.of(
+                                    captures(reference, "$"),
+                                    captures(reference, envelope),
+                                    Stream.of(Capture.header("Location").matching(LAST_SEGMENT)))
+                            .flatMap(some -> some)
+                            .filter(capture -> capture.from(answer).isPresent())
+                            .findFirst();
+                });
     }
 
     Optional<String> listedId(RecordReference reference) {
@@ -103,10 +106,11 @@ final class KnownRecords {
         return idFields(reference).map(name -> Capture.jsonPath(record + "['" + name + "']"));
     }
 
-    /** The parameter {@code order_slug} may be called {@code slug} in the record. */
+    /** An order may call its own id {@code order_id}. */
     private static Stream<String> idFields(RecordReference reference) {
-        var lastWord = reference.field().replaceFirst(".*([_-]|(?<=[a-z])(?=[A-Z]))", "");
-        return Stream.of(reference.field(), lastWord.toLowerCase(Locale.ROOT), "id", "_id", "uuid", "name")
+        var kind = reference.collection().replaceAll(".*/|s$", "");
+        return Stream.of(
+                        reference.field(), reference.lastWord(), "id", "_id", "uuid", kind + "_id", kind + "Id", "name")
                 .filter(name -> name.matches("[\\w-]+"))
                 .distinct();
     }

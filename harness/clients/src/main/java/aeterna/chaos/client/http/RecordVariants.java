@@ -17,7 +17,7 @@ record RecordVariants(ApiCaller caller, KnownRecords kept, List<ApiCall> calls) 
      * @param origin completes "of a record", such as {@code created}
      */
     List<ApiCall> readsOf(ApiCall creation, String origin) throws InterruptedException {
-        var route = creation.operation.route();
+        var route = creation.operation.collection();
         var records = kept.without(route);
         var reads = new ArrayList<ApiCall>();
         ApiDiscovery.requireUninterrupted();

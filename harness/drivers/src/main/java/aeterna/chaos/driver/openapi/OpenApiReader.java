@@ -48,7 +48,7 @@ public final class OpenApiReader implements ApiDocumentReader {
                     name + " has " + count + " operations",
                     "A client takes 1 to " + MOST_OPERATIONS + ", which must be in one file.");
         }
-        var operations = new OperationTemplates(new DocumentParts(api), paths.keySet());
+        var operations = new OperationTemplates(new DocumentParts(api), new RecordRoutes(paths));
         var all = new LinkedHashMap<String, ApiOperation>();
         paths.forEach((path, item) ->
                 operations.of(path, item).forEach(operation -> all.putIfAbsent(operation.identity(), operation)));

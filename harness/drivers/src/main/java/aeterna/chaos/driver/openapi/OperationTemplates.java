@@ -7,6 +7,7 @@ import aeterna.chaos.client.ApiDescription.ApiLimit;
 import aeterna.chaos.client.ApiDescription.ApiOperation;
 import aeterna.chaos.client.ApiDescription.ApiRequest;
 import aeterna.chaos.client.ApiDescription.RecordReference;
+import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.driver.openapi.BodyVariants.FieldValue;
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.Operation;
@@ -22,11 +23,10 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -52,25 +52,14 @@ final class OperationTemplates {
     private static final String FORM = "application/x-www-form-urlencoded";
 
     private final DocumentParts parts;
-
-    /** The routes without a parameter at their end, by their last word. */
-    private final Map<String, List<String>> collections = new HashMap<>();
+    private final RecordRoutes routes;
 
     /** Most answers are one of a few components. */
     private final Map<String, PromisedFields> fieldsByReference = new HashMap<>();
 
-    OperationTemplates(DocumentParts parts, Collection<String> paths) {
+    OperationTemplates(DocumentParts parts, RecordRoutes routes) {
         this.parts = parts;
-        paths.stream()
-                .map(ApiOperation::routeOf)
-                .distinct()
-                .forEach(route -> collections
-                        .computeIfAbsent(word(StringUtils.substringAfterLast(route, "/")), any -> new ArrayList<>())
-                        .add(route));
-    }
-
-    private static String word(String name) {
-        return name.toLowerCase(Locale.ROOT).replaceAll("[_-]", "");
+        this.routes = routes;
     }
 
     List<ApiOperation> of(String path, PathItem item) {
@@ -79,6 +68,8 @@ final class OperationTemplates {
             var fields = PromisedFields.NONE;
             var requests = List.<ApiRequest>of();
             var limits = List.<ApiLimit>of();
+            var fallbacks = List.<ApiRequest>of();
+            var collection = routes.createdBy(method.name(), path, operation);
             var obstacle = "";
             try {
                 var answer = answer(operation);
@@ -89,14 +80,24 @@ final class OperationTemplates {
                         .isPresent()) {
                     throw new CannotGenerate("its answer is a stream");
                 }
-                var source = new OperationSource(method.name(), path, parameters(item, operation), operation);
+                var source =
+                        new OperationSource(method.name(), path, collection, parameters(item, operation), operation);
                 requests = source.requests();
+                fallbacks = source.fallbacks(requests);
                 limits = source.limits();
             } catch (CannotGenerate impossible) {
                 obstacle = impossible.getMessage();
             }
-            operations.add(
-                    new ApiOperation(method.name(), path, obstacle, requests, limits, fields.all(), fields.required()));
+            operations.add(new ApiOperation(
+                    method.name(),
+                    path,
+                    collection,
+                    obstacle,
+                    requests,
+                    fallbacks,
+                    limits,
+                    fields.all(),
+                    fields.required()));
         });
         return operations;
     }
@@ -147,12 +148,17 @@ final class OperationTemplates {
     private final class OperationSource {
         private final String method;
         private final String path;
+        private final String route;
+        private final String collection;
         private final Collection<Parameter> parameters;
         private final Optional<RequestBody> body;
 
-        OperationSource(String method, String path, Collection<Parameter> parameters, Operation operation) {
+        OperationSource(
+                String method, String path, String collection, Collection<Parameter> parameters, Operation operation) {
             this.method = method;
             this.path = path;
+            route = ApiOperation.routeOf(path);
+            this.collection = collection;
             this.parameters = parameters;
             body = Optional.ofNullable(operation.getRequestBody())
                     .filter(any -> !method.matches("GET|HEAD"))
@@ -166,7 +172,7 @@ final class OperationTemplates {
             }
             var requests = new LinkedHashMap<List<Object>, ApiRequest>();
             for (var optional : List.of(false, true)) {
-                for (var style : ValueStyle.values()) {
+                for (var style : EnumSet.range(ValueStyle.GENERATED, ValueStyle.WHOLE_EXAMPLE)) {
                     var request = request(optional, style, Optional.empty());
                     requests.putIfAbsent(
                             List.of(request.path(), request.body(), request.form(), request.headers()), request);
@@ -176,6 +182,39 @@ final class OperationTemplates {
                             requests.values().stream(),
                             variants().flatMap(BodyVariants::choices).map(this::with))
                     .toList();
+        }
+
+        List<ApiRequest> fallbacks(List<ApiRequest> requests) {
+            var data = new RequestData(parts, routes, route, ValueStyle.GUESSED);
+            var guessed = request(data, false, ValueStyle.GUESSED, Optional.empty());
+            var last = PATH_PARAMETER
+                    .matcher(path)
+                    .results()
+                    .map(found -> found.group(1))
+                    .reduce("", (_, later) -> later);
+            // A name in place of a number could be the id of another record.
+            var byName = Stream.of(guessed)
+                    .filter(_ ->
+                            parts.shape(pathParameter(last).getSchema()).type().equals("string"))
+                    .flatMap(request -> FallbackRequests.withOtherIds(request, last));
+            return Stream.of(Stream.of(guessed), byName, otherBodies(data, guessed))
+                    .flatMap(some -> some)
+                    .distinct()
+                    .filter(request -> !requests.contains(request))
+                    .toList();
+        }
+
+        private Stream<ApiRequest> otherBodies(RequestData data, ApiRequest request) {
+            var type = body.map(RequestBody::getContent)
+                    .flatMap(DocumentParts::json)
+                    .map(Map.Entry::getValue);
+            if (type.isPresent()
+                    && content(data, type.get(), ValueStyle.GUESSED) instanceof ObjectNode least
+                    && content(data.withOptionalFields(), type.get(), ValueStyle.GUESSED) instanceof ObjectNode most) {
+                var choices = new BodyVariants(parts.shape(type.get().getSchema()), parts).choices();
+                return FallbackRequests.withOtherBodies(request, least, most, choices, data.references());
+            }
+            return Stream.empty();
         }
 
         List<ApiLimit> limits() {
@@ -202,10 +241,15 @@ final class OperationTemplates {
         }
 
         private ApiRequest request(boolean optional, ValueStyle style, Optional<FieldValue> choice) {
-            var data = new RequestData(parts, this::collection, optional, style != ValueStyle.GENERATED);
+            var data = new RequestData(parts, routes, route, style);
+            return request(optional ? data.withOptionalFields() : data, optional, style, choice);
+        }
+
+        private ApiRequest request(RequestData data, boolean optional, ValueStyle style, Optional<FieldValue> choice) {
             var target = PATH_PARAMETER
                     .matcher(path)
-                    .replaceAll(found -> Matcher.quoteReplacement(pathValue(data, found.group(1), found.start())));
+                    .replaceAll(
+                            found -> Matcher.quoteReplacement(pathValue(data, style, found.group(1), found.start())));
             var query = new StringJoiner("&", target.contains("?") ? "&" : "?", "").setEmptyValue("");
             var headers = new HashMap<>(Map.of("Accept", "application/json, */*;q=0.8"));
             for (var parameter : parameters) {
@@ -250,11 +294,21 @@ final class OperationTemplates {
                     .map(RequestData::text);
         }
 
-        private String pathValue(RequestData data, String name, int position) {
-            var parameter = parameters.stream()
+        private Parameter pathParameter(String name) {
+            return parameters.stream()
                     .filter(one -> "path".equals(one.getIn()) && one.getName().equals(name))
                     .findFirst()
                     .orElseGet(Parameter::new);
+        }
+
+        private String pathValue(RequestData data, ValueStyle style, String name, int position) {
+            var before = ApiOperation.routeOf(path.substring(0, path.lastIndexOf('/', position)));
+            var guessing = style == ValueStyle.GUESSED;
+            // The fallback is for an operation that adds something to an existing record of that name.
+            if (before.equals(collection) && !guessing) {
+                return Placeholder.LETTERS.toString();
+            }
+            var parameter = pathParameter(name);
             var shape = parts.shape(parameter.getSchema());
             var example = RequestData.first(Stream.concat(
                             Stream.ofNullable(example(parameter.getExample(), parameter.getExamples())),
@@ -264,28 +318,10 @@ final class OperationTemplates {
                     .map(choice -> encoded(RequestData.text(choice)))
                     .filter(choice -> !choice.isEmpty())
                     .orElseGet(() -> data.refer(new RecordReference(
-                            collectionInPath(
-                                    ApiOperation.routeOf(path.substring(0, path.lastIndexOf('/', position))), name),
+                            guessing ? routes.guessedInPath(before, name, route) : routes.inPath(before, name, route),
                             name,
                             true,
                             example.map(RequestData::text).orElse(""))));
-        }
-
-        /** Usually the path before the parameter. That may be no collection, as in {@code /flows/name/{name}}. */
-        private String collectionInPath(String before, String parameter) {
-            var segment = StringUtils.substringAfterLast(before, "/");
-            if (collections.getOrDefault(word(segment), List.of()).contains(before)) {
-                return before;
-            }
-            var owner = Stream.of(RequestData.ID, RequestData.OTHER_NAME)
-                    .map(pattern -> pattern.matcher(parameter))
-                    .filter(Matcher::matches)
-                    .map(found -> found.group(1));
-            var byField = word(parameter).endsWith(word(segment).replaceFirst("^by", ""));
-            return Stream.concat(owner, Stream.of(parameter))
-                    .flatMap(name -> collection(name).stream())
-                    .findFirst()
-                    .orElse(byField ? StringUtils.substringBeforeLast(before, "/") : before);
         }
 
         private JsonNode content(RequestData data, MediaType type, ValueStyle style) {
@@ -300,40 +336,35 @@ final class OperationTemplates {
             var value = shape.parts().isEmpty()
                     ? JsonMapper.shared().createObjectNode()
                     : data.member("", type.getSchema(), null, true, 0).orElseThrow();
-            if (value instanceof ObjectNode fields
-                    && fields.has("id")
-                    && ApiOperation.routeOf(path).endsWith("/*")) {
-                var own = new RecordReference(
-                        StringUtils.substringBeforeLast(ApiOperation.routeOf(path), "/"), "id", false, "");
-                fields.set("id", RequestData.typed(fields.get("id").isString() ? "string" : "number", data.refer(own)));
+            if (value instanceof ObjectNode fields) {
+                repeatPath(data, fields);
             }
             return value;
+        }
+
+        /** Another id or name than the path has would rename the record, or contradict the path. */
+        private void repeatPath(RequestData data, ObjectNode fields) {
+            var own = new HashMap<String, String>();
+            if (fields.has("id") && route.endsWith("/*") && !route.equals(collection + "/*")) {
+                own.put(
+                        "id",
+                        data.refer(new RecordReference(StringUtils.substringBeforeLast(route, "/"), "id", false, "")));
+            }
+            data.references().forEach((name, reference) -> {
+                var innermost = path.replaceFirst("/$", "").endsWith("{" + reference.field() + "}");
+                // A plain word, such as name, belongs to the innermost record.
+                Stream.of(reference.field(), reference.lastWord())
+                        .filter(field -> reference.inPath() && collection.isEmpty() && fields.has(field))
+                        .filter(field -> innermost || !field.equals(reference.lastWord()))
+                        .forEach(field -> own.putIfAbsent(field, "${" + name + "}"));
+            });
+            own.forEach((field, template) ->
+                    fields.set(field, RequestData.typed(fields.get(field).isString() ? "string" : "number", template)));
         }
 
         private boolean hasId(JsonNode example) {
             return example.propertyNames().stream().anyMatch(RequestData.ID.asMatchPredicate())
                     || example.valueStream().anyMatch(this::hasId);
         }
-
-        /** Of several collections with that name, the one nearest to this path. A first record cannot refer to one of its own kind. */
-        private Optional<String> collection(String name) {
-            var word = word(name);
-            var route = ApiOperation.routeOf(path);
-            var plurals = List.of(word + "s", word + "es", word.replaceFirst("y$", "ies"), word);
-            var own = plurals.contains(word(StringUtils.substringAfterLast(route, "/")));
-            return plurals.stream()
-                    .filter(any -> !word.isEmpty() && !own)
-                    .flatMap(plural -> collections.getOrDefault(plural, List.of()).stream())
-                    .max(Comparator.comparingInt((String other) ->
-                                    StringUtils.getCommonPrefix(other, route).length())
-                            .thenComparingInt(other -> -other.length()));
-        }
-    }
-
-    /** In the order in which they are tried. Generated values come first, because they are new each time. */
-    private enum ValueStyle {
-        GENERATED,
-        FIELD_EXAMPLES,
-        WHOLE_EXAMPLE
     }
 }

@@ -3,11 +3,9 @@ package aeterna.chaos.driver.openapi;
 import aeterna.chaos.client.ApiDescription.RecordReference;
 import io.swagger.v3.oas.models.media.Schema;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
@@ -34,22 +32,36 @@ final class RequestData {
     private static final Pattern IDENTIFYING = Pattern.compile("(?i).*(name|mail|slug|sku|title|key|reference)");
 
     private final DocumentParts parts;
-    private final Function<String, Optional<String>> collections;
+    private final RecordRoutes routes;
+    private final String route;
     private final boolean optionalFields;
-    private final boolean prefersExamples;
-    private final Map<String, RecordReference> references = new HashMap<>();
+    private final ValueStyle style;
+    private final Map<String, RecordReference> references;
     private int values;
 
-    /** @param collections finds the route of the records that have a name, such as {@code product} */
-    RequestData(
+    /** @param route that of the request */
+    RequestData(DocumentParts parts, RecordRoutes routes, String route, ValueStyle style) {
+        this(parts, routes, route, style, false, new HashMap<>());
+    }
+
+    private RequestData(
             DocumentParts parts,
-            Function<String, Optional<String>> collections,
+            RecordRoutes routes,
+            String route,
+            ValueStyle style,
             boolean optionalFields,
-            boolean prefersExamples) {
+            Map<String, RecordReference> references) {
         this.parts = parts;
-        this.collections = collections;
+        this.routes = routes;
+        this.route = route;
+        this.style = style;
         this.optionalFields = optionalFields;
-        this.prefersExamples = prefersExamples;
+        this.references = references;
+    }
+
+    /** Both have the same references, so that one request can have values of both. */
+    RequestData withOptionalFields() {
+        return new RequestData(parts, routes, route, style, true, references);
     }
 
     Map<String, RecordReference> references() {
@@ -127,10 +139,10 @@ final class RequestData {
         var id = ID.matcher(name);
         var element = shape.type().equals("array") ? parts.shape(shape.items()) : shape;
         if (id.matches()) {
-            return collections.apply(id.group(1).toLowerCase(Locale.ROOT));
+            return routes.named(id.group(1), route);
         }
         return element.type().equals("integer") || element.format().equals("uuid")
-                ? collections.apply(name.toLowerCase(Locale.ROOT))
+                ? routes.named(name, route)
                 : Optional.empty();
     }
 
@@ -145,7 +157,9 @@ final class RequestData {
         if (type.equals("array")) {
             var list = NODES.arrayNode();
             var item = value(name, parts.shape(shape.items()), null, depth + 1);
-            int count = Math.max(1, shape.find(Schema::getMinItems).orElse(1));
+            // An element without any field is seldom valid.
+            var least = style == ValueStyle.GUESSED && item.isObject() && item.isEmpty() ? 0 : 1;
+            int count = Math.max(least, shape.find(Schema::getMinItems).orElse(0));
             values += Math.min(count, MOST_VALUES) * Math.max(1, item.size());
             if (values > MOST_VALUES) {
                 throw new CannotGenerate("'" + name + "' needs too many elements");
@@ -157,15 +171,20 @@ final class RequestData {
         if (collection.isPresent() && shape.choices().findAny().isEmpty()) {
             return typed(type, refer(new RecordReference(collection.get(), "id", false, "")));
         }
-        // The field may as well be a name of its own, so the alternative request has no reference.
-        return Optional.of(OTHER_NAME.matcher(name))
-                .filter(found -> !prefersExamples
-                        && found.matches()
-                        && type.equals("string")
-                        && shape.choices().findAny().isEmpty())
-                .flatMap(found -> collections.apply(found.group(1)))
+        return Optional.of(name)
+                .filter(_ -> type.equals("string") && shape.choices().findAny().isEmpty())
+                .flatMap(this::namedByText)
                 .map(other -> typed(type, refer(new RecordReference(other, name, false, ""))))
                 .orElseGet(() -> scalar(name, shape, example));
+    }
+
+    /** The field may as well be a name of its own, so the requests with examples have no reference. */
+    private Optional<String> namedByText(String name) {
+        var other = OTHER_NAME.matcher(name);
+        return Optional.of(other)
+                .filter(found -> !style.prefersExamples() && found.matches())
+                .flatMap(found -> routes.named(found.group(1), route))
+                .or(() -> style == ValueStyle.GUESSED ? routes.guessed(name, route) : Optional.empty());
     }
 
     private JsonNode object(SchemaShape shape, int depth) {
@@ -187,7 +206,7 @@ final class RequestData {
                 .filter(value -> !value.asString("x").isEmpty()
                         && !ScalarValues.LIFETIME.matcher(name).matches());
         var identifying = IDENTIFYING.matcher(name).matches();
-        return example.filter(any -> prefersExamples && !identifying)
+        return example.filter(any -> style.prefersExamples() && !identifying)
                 .or(() -> usual.filter(any -> !identifying))
                 .or(() -> first(shape.choices()))
                 .or(() -> switch (shape.type()) {

@@ -29,6 +29,13 @@ final class ScalarValues {
     private static final Pattern UNIQUE_NUMBER =
             Pattern.compile("(?i:(.*_)?(number|code|no)|id)|.*[a-z](Number|Code|No)");
 
+    /** A place at which an application keeps files is no web address. */
+    private static final Pattern PLACE = Pattern.compile(".*(url|uri|location|root)");
+
+    private static final Pattern STORAGE = Pattern.compile("(?i)storage|\\bpath url");
+
+    private static final Pattern PAST = Pattern.compile("last.*|(created|updated|modified|occurred).*");
+
     private ScalarValues() {}
 
     /** Empty if nothing fits. */
@@ -41,7 +48,7 @@ final class ScalarValues {
         var matches = shape.find(Schema::getPattern).map(ScalarValues::matcher).orElse(any -> true);
         var length = Math.max(0, Math.min(longest, Math.max(shortest, 2)));
         return Stream.concat(
-                        formatted(name.toLowerCase(Locale.ROOT), shape.format()).stream(),
+                        formatted(name.toLowerCase(Locale.ROOT), shape).stream(),
                         Stream.of(
                                 padded(LETTERS, shortest),
                                 FreshValue.WORD.template(),
@@ -89,10 +96,19 @@ final class ScalarValues {
         }
     }
 
-    private static Optional<String> formatted(String name, String format) {
+    private static Optional<String> formatted(String name, SchemaShape shape) {
+        var format = shape.format();
+        var described = name + " " + shape.find(Schema::getDescription).orElse("");
+        if (format.isEmpty()
+                && PLACE.matcher(name).matches()
+                && STORAGE.matcher(described).find()) {
+            return Optional.of("file:///tmp/" + LETTERS);
+        }
         var date = name.matches(".*(birth|dob).*")
                 ? "1990-01-15"
-                : name.matches(".*(end|until).*|to") ? "2040-01-16" : "2040-01-15";
+                : PAST.matcher(name).matches()
+                        ? "2020-01-15"
+                        : name.matches(".*(end|until).*|to") ? "2040-01-16" : "2040-01-15";
         var byName = name.contains("password")
                 ? "password"
                 : name.endsWith("email") ? "email" : name.endsWith("url") ? "uri" : "";

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ class OpenApiReaderTest {
                         paths:
                           /orders: {post: {requestBody: {content: {application/json: {schema: %s}}}}}
                           /products: {get: {}}
+                          /products/{id}: {get: {}}
                         components:
                           schemas:
                             Node: {required: [next], properties: {next: {$ref: '#/components/schemas/Node'}}}
@@ -66,12 +68,99 @@ class OpenApiReaderTest {
             3.1.0 | ttl        | {type: integer}                                      | 86400
             3.1.0 | mail       | {anyOf: [{type: 'null'}, {type: string, format: email}]} | "${letters}@example.com"
             3.1.0 | done       | {type: ['null', boolean]}                            | false
+            3.1.0 | last_seen  | {type: string, format: date}                         | "2020-01-15"
+            3.1.0 | url        | {type: string}                                       | "https://example.com/${letters}"
+            3.1.0 | url        | {type: string, description: Storage of its files}    | "file:///tmp/${letters}"
             3.1.0 | productIds | {type: array, items: {type: integer}}                | [${id1}]
             """)
     void aValueFitsItsSchema(String version, String name, String schema, String template) {
         var operation = posting(version, "{required: [%s], properties: {%s: %s}}".formatted(name, name, schema));
 
         assertThat(operation.requests().get(0).body()).contains("{\"" + name + "\":" + template + "}");
+    }
+
+    @Test
+    void fallbacksHaveOneMoreFieldOrAnotherChoice() {
+        var fallbacks = posting("3.1.0", """
+                        {required: [kind, lines], properties: {kind: {enum: [a, b]}, x: {const: 1}, y: {const: 2},
+                            lines: {type: array, items: {type: object}}}}""").fallbacks();
+
+        assertThat(fallbacks)
+                .map(request -> request.body().orElseThrow().replace("\"", ""))
+                .containsExactly(
+                        "{kind:a,lines:[]}",
+                        "{kind:a,lines:[],x:1}",
+                        "{kind:a,lines:[],y:2}",
+                        "{kind:a,x:1,y:2,lines:[]}",
+                        "{kind:b,lines:[]}",
+                        "{kind:b,x:1,y:2,lines:[]}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /shares/{owner}/{server_name}     | /users /users/*/servers
+            /ui/users/{id}                    | /users
+            /models/{name}/versions/{version} | /models /models/versions
+            /uses/{product}                   | /products
+            """)
+    void aPathFindsRecordsThatAreCreatedElsewhere(String path, String collections) {
+        var operation = read(HEAD + """
+                        paths:
+                          '%s': {get: {}}
+                          /users/{name}: {post: {responses: {'201': {description: new}}}}
+                          /users/{name}/server: {post: {}}
+                          /users/{name}/servers/{server_name}: {put: {responses: {'201': {description: new}}}}
+                          /models: {post: {}}
+                          /models/versions: {post: {}}
+                          /products: {get: {}}
+                        """.formatted(path)).operations().get(0);
+
+        assertThat(Stream.concat(operation.requests().stream(), operation.fallbacks().stream()))
+                .map(request -> request.references().values().stream()
+                        .map(RecordReference::collection)
+                        .sorted()
+                        .collect(Collectors.joining(" ")))
+                .contains(collections);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/a/{name}, post, 201, /a",
+        "/a/{key}, put, 201, /a",
+        "/a/{name}, put, 200, ''",
+        "/a/{id}, put, 201, ''",
+        "/posted/{name}, put, 201, ''"
+    })
+    void aPathNamesANewRecordOnlyIfTheDocumentSaysSo(String path, String method, int status, String collection) {
+        var operation = read(HEAD
+                        + "paths: {'%s': {%s: {responses: {'%d': {description: x}}}}, /posted: {post: {}}}"
+                                .formatted(path, method, status))
+                .operations()
+                .get(0);
+
+        assertThat(operation.collection()).isEqualTo(collection);
+        assertThat(operation.requests().get(0).path()).endsWith(collection.isEmpty() ? "${id1}" : "${letters}");
+    }
+
+    @Test
+    void aChangeKeepsTheNameOfItsRecord() {
+        var operation = read(HEAD + """
+                        paths:
+                          /users/{name}/servers/{server_name}:
+                            patch: {requestBody: {content: {application/json: {schema: {required: [name], properties: {name: {type: string}}}}}}}
+                        """).operations().get(0);
+
+        assertThat(operation.requests().get(0).body()).contains("{\"name\":\"${id2}\"}");
+    }
+
+    @Test
+    void aGuessNeverNamesTheRecordsOfOthers() {
+        var fallbacks = posting("3.1.0", "{properties: {product: {type: string}, note: {type: string}}}")
+                .fallbacks();
+
+        assertThat(fallbacks)
+                .isNotEmpty()
+                .allMatch(request -> request.references().isEmpty());
     }
 
     @Test
