@@ -232,7 +232,10 @@ class DocumentedApiTest {
     void aReleaseThatIsCertainlyBrokenIsNotRolledBack(boolean losesData, String broken) {
         var history = run(experiment()
                 .promise(Promises.redundantAgainWithin(Duration.ofMinutes(1)))
-                .inject(new Release(losesData ? () -> shop.orders.keySet().removeIf(id -> id % 20 == 0) : () -> shop.fail("GET /report", 500, ""))
+                .inject(new Release(
+                                losesData
+                                        ? () -> shop.orders.keySet().removeIf(id -> id % 20 == 0)
+                                        : () -> shop.fail("GET /report", 500, ""))
                         .untilServed()));
 
         assertThat(history.healedAt()).isEmpty();

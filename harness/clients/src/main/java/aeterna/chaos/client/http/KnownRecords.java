@@ -74,13 +74,23 @@ final class KnownRecords {
         var fields = record(reference.collection())
                 .map(known -> known.sent().fresh())
                 .orElse(Map.of());
-        return idFields(reference).filter(fields::containsKey).map(fields::get).findFirst();
+        return Stream.concat(nameInPath(reference).stream(), idFields(reference))
+                .filter(fields::containsKey)
+                .map(fields::get)
+                .findFirst();
+    }
+
+    /** A record that a path has named goes by that name, unless a reference asks for an id. */
+    private Optional<String> nameInPath(RecordReference reference) {
+        return record(reference.collection())
+                .flatMap(known -> known.sent().inPath())
+                .filter(_ -> !reference.lastWord().matches("id|uuid|pk"));
     }
 
     /** Where the answer to a creation has the id. Only a known envelope is opened, because a nested record's id names another record. */
     Optional<Capture> idCapture(RecordReference reference) {
         return record(reference.collection())
-                .filter(known -> !known.sent().inPath().equals(Optional.of(reference.field())))
+                .filter(_ -> nameInPath(reference).isEmpty())
                 .map(CreatedRecord::answer)
                 .flatMap(answer -> {
                     var json = answer.json();
