@@ -187,11 +187,7 @@ final class OperationTemplates {
         List<ApiRequest> fallbacks(List<ApiRequest> requests) {
             var data = new RequestData(parts, routes, route, ValueStyle.GUESSED);
             var guessed = request(data, false, ValueStyle.GUESSED, Optional.empty());
-            var last = PATH_PARAMETER
-                    .matcher(path)
-                    .results()
-                    .map(found -> found.group(1))
-                    .reduce("", (_, later) -> later);
+            var last = lastParameter();
             // A name in place of a number could be the id of another record.
             var byName = Stream.of(guessed)
                     .filter(_ ->
@@ -294,6 +290,11 @@ final class OperationTemplates {
                     .map(RequestData::text);
         }
 
+        /** Empty if its path has none. */
+        private String lastParameter() {
+            return StringUtils.substringBefore(StringUtils.substringAfterLast(path, "{"), "}");
+        }
+
         private Parameter pathParameter(String name) {
             return parameters.stream()
                     .filter(one -> "path".equals(one.getIn()) && one.getName().equals(name))
@@ -351,7 +352,7 @@ final class OperationTemplates {
                         data.refer(new RecordReference(StringUtils.substringBeforeLast(route, "/"), "id", false, "")));
             }
             data.references().forEach((name, reference) -> {
-                var innermost = path.replaceFirst("/$", "").endsWith("{" + reference.field() + "}");
+                var innermost = reference.field().equals(lastParameter());
                 // A plain word, such as name, belongs to the innermost record.
                 Stream.of(reference.field(), reference.lastWord())
                         .filter(field -> reference.inPath() && collection.isEmpty() && fields.has(field))

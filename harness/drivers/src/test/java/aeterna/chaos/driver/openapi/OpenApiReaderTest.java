@@ -146,7 +146,7 @@ class OpenApiReaderTest {
     void aChangeKeepsTheNameOfItsRecord() {
         var operation = read(HEAD + """
                         paths:
-                          /users/{name}/servers/{server_name}:
+                          /users/{name}/servers/{server_name}/settings:
                             patch: {requestBody: {content: {application/json: {schema: {required: [name], properties: {name: {type: string}}}}}}}
                         """).operations().get(0);
 
