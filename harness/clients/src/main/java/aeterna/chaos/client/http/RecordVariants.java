@@ -3,6 +3,7 @@ package aeterna.chaos.client.http;
 import aeterna.chaos.client.http.ApiScope.CallRole;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Reads records of each shape that a client can create. Code often fails only for a record without an optional field, for one value of
@@ -33,7 +34,7 @@ record RecordVariants(ApiCaller caller, KnownRecords kept, List<ApiCall> calls) 
                             .isPresent()) {
                 var pinned = read.pinnedTo(records, "of a record " + origin + " " + shape);
                 // The second read shows which values change by themselves.
-                if (learns(pinned) && learns(pinned)) {
+                if (IntStream.range(0, 2).allMatch(_ -> learns(pinned))) {
                     reads.add(pinned);
                 }
             }
