@@ -27,7 +27,7 @@ import java.util.function.ToLongFunction;
 /** The clients of one attempt, from their first request until their writes are read back. */
 final class RunningClients {
     /** Longer than the limit that a pass over an API's operations has by itself. */
-    private static final Duration BEFORE_REMOVAL = Duration.ofMinutes(3);
+    private static final Duration BEFORE_REMOVAL = Duration.ofMinutes(5);
 
     private final Experiment experiment;
     private final RunLedger ledger;

@@ -196,21 +196,21 @@ class DocumentedApiTest {
     }
 
     @Test
-    void operationsThatFailOnlyWithTheReleaseAreBrokenByName() {
-        var history = upgrade(() -> {
-            shop.fail("POST /invitations", 422, "the field 'role' is required");
-            shop.defects.put(
-                    "GET /report",
-                    request -> Optional.of(DocumentedShop.answer(500, "no column"))
-                            .filter(any -> request.getUrl().querySize() > 0));
-        });
+    void anOperationThatFailsOnlyWithItsOptionalFieldsIsBrokenByName() {
+        var history = upgrade(() -> shop.defects.put(
+                "GET /report",
+                request -> Optional.of(DocumentedShop.answer(500, "no column"))
+                        .filter(any -> request.getUrl().querySize() > 0)));
 
-        assertThat(history.judged().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(operations(history).because()).contains("GET /api/report", "POST /api/invitations");
-        assertThat(operations(history).remarks())
-                .map(Remark::text)
-                .hasSize(2)
-                .anyMatch(text -> text.contains("no column"));
+        assertThat(operations(history).because()).contains("GET /api/report");
+        assertBrokenBy(history, "no column");
+    }
+
+    @Test
+    void aRefusalThatEndsWithTheRollbackIsBroken() {
+        var history = upgrade(() -> shop.fail("POST /invitations", 422, "the field 'role' is required"));
+
+        assertBrokenBy(history, "POST /api/invitations, with the release");
     }
 
     @Test
