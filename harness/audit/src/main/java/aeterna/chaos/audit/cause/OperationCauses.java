@@ -4,6 +4,8 @@ import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Explains an operation of an API that keeps failing after a step of an upgrade. */
 record OperationCauses(Facts facts, OperationsCalled pass) {
@@ -12,6 +14,9 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
 
     /** A failing request is repeated, so an exception that was logged only once is that of something else. */
     private static final int LEAST_ERRORS = 2;
+
+    /** PostgreSQL's refusal of a row. An application often turns it into a 4xx, and logs nothing. */
+    private static final Pattern VIOLATION = Pattern.compile("\\bERROR: .* violates .*constraint.*");
 
     /** For the first pass in which a request failed. */
     static Optional<OperationCauses> of(Facts facts) {
@@ -23,29 +28,58 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
     }
 
     Spans period() {
+        return period(pass);
+    }
+
+    private static Spans period(OperationsCalled pass) {
         return Spans.of(pass.at() - REPEATS - Facts.BLUR, pass.at());
     }
 
-    /** The changed pods must have logged an exception again and again during the pass. */
+    /** The changed pods, or their database, must have logged an error again and again during the pass. */
     Optional<FoundCause> cause() {
         if (!facts.history.isUpgrade()) {
             return Optional.empty();
         }
-        var rolledBack = pass.at() > facts.rollback;
-        return PodVersions.of(facts).stream()
-                .flatMap(versions -> (rolledBack ? versions.restored() : versions.fresh())
-                        .stream()
-                                .flatMap(facts::log)
-                                .filter(line -> Diagnostic.LogLine.isException(line.text())
-                                        && line.count() >= LEAST_ERRORS
-                                        && period().touches(line.first(), line.last()))
-                                .max(Comparator.comparingInt(Diagnostic.LogLine::count))
-                                .map(line -> (rolledBack
-                                                ? VersionCauses.rollbackFails(versions.workload())
-                                                : releaseFails(versions.workload()))
-                                        .before("Its pods logged: " + FoundCause.quoted(line.text())))
-                                .stream())
-                .findFirst();
+        var changed = PodVersions.of(facts);
+        return changed.stream()
+                .flatMap(versions -> exception(versions).stream())
+                .findFirst()
+                // The database's log does not say which of several workloads sent the statement.
+                .or(() -> changed.size() == 1 ? violation(changed.getFirst().workload()) : Optional.empty());
+    }
+
+    private boolean rolledBack() {
+        return pass.at() > facts.rollback;
+    }
+
+    private Optional<FoundCause> exception(PodVersions versions) {
+        var lines =
+                (rolledBack() ? versions.restored() : versions.fresh()).stream().flatMap(facts::log);
+        return mostRepeated(lines.filter(line -> Diagnostic.LogLine.isException(line.text())))
+                .map(text -> fails(versions.workload()).before("Its pods logged: " + FoundCause.quoted(text)));
+    }
+
+    /** A violation that began outside the passes is that of other requests. */
+    private Optional<FoundCause> violation(PodSet workload) {
+        var lines = facts.workloads.stream()
+                .flatMap(other -> facts.log(other).stream())
+                .filter(line -> VIOLATION.matcher(line.text()).find()
+                        && facts.history
+                                .all(OperationsCalled.class)
+                                .anyMatch(any -> period(any).contains(line.first())));
+        return mostRepeated(lines)
+                .map(text -> fails(workload)
+                        .before("The database logged: " + FoundCause.quoted(text.substring(text.indexOf("ERROR: ")))));
+    }
+
+    private Optional<String> mostRepeated(Stream<Diagnostic.LogLine> lines) {
+        return lines.filter(line -> line.count() >= LEAST_ERRORS && period().touches(line.first(), line.last()))
+                .max(Comparator.comparingInt(Diagnostic.LogLine::count))
+                .map(Diagnostic.LogLine::text);
+    }
+
+    private FoundCause fails(PodSet workload) {
+        return rolledBack() ? VersionCauses.rollbackFails(workload) : releaseFails(workload);
     }
 
     private FoundCause releaseFails(PodSet workload) {

@@ -4,6 +4,7 @@ import static aeterna.chaos.audit.cause.Scene.container;
 
 import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.OperationResult;
 import java.util.List;
@@ -21,6 +22,18 @@ final class VersionRivals {
         return scene.successor("web", "b").starts(1, 5);
     }
 
+    private static Explanation failedOperation(Scene scene) {
+        var failed = new OperationResult("GET /report", "", OperationResult.CallOutcome.FAILED, "HTTP 500");
+        return scene.rolledBack(51)
+                .add(new LedgerEvent.OperationsCalled(
+                        Scene.at(50),
+                        ClientOrigin.of("web"),
+                        OperationResult.CallPass.BEFORE_REMOVAL,
+                        List.of(failed),
+                        List.of()))
+                .broken("operations");
+    }
+
     static void addTo(Rivals rivals) {
         rivals.add("old-version-fails", "new pods that are Ready too early", (scene, rival) -> {
             var fresh = rollOut(scene, NEW_IMAGE);
@@ -29,15 +42,17 @@ final class VersionRivals {
         });
         rivals.add("new-version-fails", "an exception of the new pods at their start", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE).logs(rival ? 2 : 40, rival ? 4 : 50, "TypeError: cannot compare None");
-            var failed = new OperationResult("GET /report", "", OperationResult.CallOutcome.FAILED, "HTTP 500");
-            return scene.rolledBack(51)
-                    .add(new LedgerEvent.OperationsCalled(
-                            Scene.at(50),
-                            ClientOrigin.of("web"),
-                            OperationResult.CallPass.BEFORE_REMOVAL,
-                            List.of(failed),
-                            List.of()))
-                    .broken("operations");
+            return failedOperation(scene);
+        });
+        rivals.add("new-version-fails", "a constraint that other requests violate", (scene, rival) -> {
+            rollOut(scene, NEW_IMAGE);
+            scene.workload("db", 1)
+                    .pod("db-1")
+                    .logs(
+                            rival ? 10 : 40,
+                            50,
+                            "[19] ERROR:  delete on table \"a\" violates foreign key constraint \"b\"");
+            return failedOperation(scene);
         });
         rivals.add("mixed-versions", "a new version that fails alone too", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE).logs(5, rival ? 26 : 16, ERROR);
