@@ -8,10 +8,11 @@ import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
-import org.apache.commons.lang3.ObjectUtils;
 
 /** The least time in which a gate can pass an upgrade: one installation, the baseline, and each step with its observation. */
 public final class UpgradeFloor {
@@ -38,13 +39,14 @@ public final class UpgradeFloor {
         var limit = upgrade.all(Finding.class)
                 .filter(finding -> PromiseIds.covers("recoveryTime", finding.id()))
                 .flatMap(finding -> finding.limit().stream())
-                .reduce(Duration.ZERO, ObjectUtils::max);
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
         var forward = upgrade.first(Entry.InjectionDone.class).orElseThrow().at()
                 - upgrade.injectedAt().orElseThrow();
         var back = upgrade.healedAt().orElseThrow()
                 - upgrade.first(ReleaseEvent.RollbackBegan.class).orElseThrow().at();
         return LongStream.of(forward, back)
-                .mapToObj(step -> ObjectUtils.max(limit, judging.quiet().plusNanos(step)))
+                .mapToObj(step -> Collections.max(List.of(limit, judging.quiet().plusNanos(step))))
                 .reduce(judging.baseline(), Duration::plus);
     }
 }
