@@ -485,6 +485,10 @@ final class Attempt {
         steadiness.end();
         clients.stop();
         if (abandoned()) {
+            if (early.onlyOperationsFailed()) {
+                // The writes were read back moments ago, and reading them on every replica cannot change the result.
+                return;
+            }
             // Missing keys need the time for lag to count as lost. Without any answer, nothing can be read.
             clients.readBack(someAnswered ? LedgerReader.LAG.plus(FaultCourse.TIME_FOR_CAUSE) : WATCH, false);
             return;

@@ -51,7 +51,9 @@ final class EarlyVerdict {
     /** When it became certain that the stack is not healthy in time. */
     private volatile OptionalLong unhealthyAt = OptionalLong.empty();
 
-    private volatile boolean foundViolation;
+    /** The violations that the clients found in a release. */
+    private volatile List<Finding> violations = List.of();
+
     private volatile boolean ended;
 
     /** Only the runner's thread uses these two. */
@@ -77,19 +79,21 @@ final class EarlyVerdict {
 
     /** Whether a promise is certainly BROKEN, and the expectation accepts no BROKEN result. */
     boolean failed() {
-        return (foundViolation || !missed.isEmpty()) && !expected.metBy(Verdict.BROKEN);
+        return (!violations.isEmpty() || !missed.isEmpty()) && !expected.metBy(Verdict.BROKEN);
     }
 
     /** Judges what the clients found in a release: lost data, or operations that keep failing. No rollback can undo that result. */
     void judgeRelease() {
-        experiment.judge(notes.endingAt(time.nanos())).findings().stream()
+        violations = experiment.judge(notes.endingAt(time.nanos())).findings().stream()
                 .filter(finding -> finding.verdict() == Verdict.BROKEN)
                 .filter(finding -> finding.lostData() || finding.id().equals(ImplicitChecks.OPERATIONS))
-                .findFirst()
-                .ifPresent(finding -> {
-                    foundViolation = true;
-                    progress.report("already BROKEN: " + finding.because());
-                });
+                .toList();
+        violations.forEach(finding -> progress.report("already BROKEN: " + finding.because()));
+    }
+
+    /** Whether the release has just served the clients and their data, and only its operations failed. */
+    boolean onlyOperationsFailed() {
+        return missed.isEmpty() && !violations.isEmpty() && violations.stream().noneMatch(Finding::lostData);
     }
 
     void end() {

@@ -237,6 +237,7 @@ class DocumentedApiTest {
                 .map(Finding::id)
                 .containsExactly(broken);
         assertThat(history.all(OperationsCalled.class)).hasSize(2);
+        assertThat(Ledger.found(history) > 0).isEqualTo(losesData);
     }
 
     @Test
