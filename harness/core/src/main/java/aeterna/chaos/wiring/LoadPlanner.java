@@ -19,9 +19,12 @@ import java.util.stream.Stream;
 final class LoadPlanner {
     private final TrialRequest trials;
     private final Function<StackVersion, List<History>> attempts;
+    private final Optional<FittedRates> earlierGates;
 
     /** @param attempts all attempts of the run on a version, in order */
-    LoadPlanner(TrialRequest trials, Function<StackVersion, List<History>> attempts) {
+    LoadPlanner(
+            TrialRequest trials, Function<StackVersion, List<History>> attempts, Optional<FittedRates> earlierGates) {
+        this.earlierGates = earlierGates;
         this.trials = trials;
         this.attempts = attempts;
     }
@@ -50,11 +53,19 @@ final class LoadPlanner {
         }
         int percent = last(attemptsAt(scenario, version))
                 .map(own -> own.fittedPercent() / (own.metShortageWith(ShortageResponse.LOWER) ? 2 : 1))
-                .orElseGet(() -> firstGuess(experiment, version));
+                .orElseGet(() -> firstGuess(experiment, scenario, version));
         return level(
                 setting,
                 percent,
                 percent > ExperimentConditions.LOWEST_FITTED_RATE ? ShortageResponse.LOWER : ShortageResponse.PROCEED);
+    }
+
+    /** Tells later gates what fitted. Only the reference decides that, so a release cannot lower its own load. */
+    void ended(Experiment experiment, History attempt, StackVersion deployed) {
+        if (deployed == StackVersion.REFERENCE && attempt.injectedAt().isPresent()) {
+            earlierGates.ifPresent(
+                    rates -> rates.keep(attempt.began().setting().scenario(), after(attempt, experiment)));
+        }
     }
 
     /** The load that the attempt with that setting had. */
@@ -84,13 +95,17 @@ final class LoadPlanner {
                 .map(Baseline.ScenarioBaseline::fittedPercent);
     }
 
-    /** The previous experiment's rate, or twice that if it left enough CPU. A brief shortage then does not last. */
-    private int firstGuess(Experiment experiment, StackVersion version) {
+    private int firstGuess(Experiment experiment, String scenario, StackVersion version) {
         return last(attempts.apply(version).stream())
-                .map(previous ->
-                        previous.fittedPercent() * (SpareCpu.allowsDoubling(previous, experiment.faultCpus()) ? 2 : 1))
-                .map(percent -> Math.min(ExperimentConditions.FULL_RATE, percent))
+                .map(previous -> after(previous, experiment))
+                .or(() -> earlierGates.flatMap(rates -> rates.percent(scenario)))
                 .orElse(ExperimentConditions.FULL_RATE);
+    }
+
+    /** That attempt's rate, or twice that if it left enough CPU. A brief shortage then does not last. */
+    private static int after(History previous, Experiment next) {
+        var percent = previous.fittedPercent() * (SpareCpu.allowsDoubling(previous, next.faultCpus()) ? 2 : 1);
+        return Math.min(ExperimentConditions.FULL_RATE, percent);
     }
 
     private Stream<History> attemptsAt(String scenario, StackVersion version) {

@@ -76,6 +76,10 @@ record ReferenceCache(
                 warn);
     }
 
+    FittedRates rates() {
+        return new FittedRates(folder.resolve("rates"), host, warn);
+    }
+
     /** An earlier measurement of that trial on a like host. */
     Optional<History> find(PlannedTrial trial, TrialLog soFar) {
         return key(trial, soFar)

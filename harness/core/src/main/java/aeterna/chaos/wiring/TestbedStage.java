@@ -185,13 +185,15 @@ final class TestbedStage implements TrialStage {
         Series.of(soFar.attempts(trial.experiment(), trial.measured()))
                 .forEach(series ->
                         tested.prepareRepeat(series.attemptsAt(trial.attempt().number())));
-        var load = new LoadPlanner(trials, soFar::attempts)
-                .next(experiment, setting, trial.measured(), trial.stack().version());
+        var planner = new LoadPlanner(trials, soFar::attempts, cache.map(ReferenceCache::rates));
+        var load = planner.next(
+                experiment, setting, trial.measured(), trial.stack().version());
         var context = context(
                 experiment, trial, setting, record.earlier(trial.measured()).folder(), load);
         var result = execute(experiment, context, record.histories(trial.measured()), dry);
         if (!dry) {
             progress.attempted(trial, result.history());
+            planner.ended(experiment, result.history(), trial.stack().version());
             cache.ifPresent(trials -> trials.keep(trial, soFar, result.history()));
         }
         return result;

@@ -14,6 +14,7 @@ import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
@@ -58,6 +59,7 @@ class LoadFittingTest {
     private RunOptions options = RunOptions.none();
     private Optional<GatePolicy> gate = Optional.empty();
     private Optional<ReferenceRequest> against = Optional.empty();
+    private Optional<FittedRates> earlierGates = Optional.empty();
     private int running;
     private long busyUntil;
     private double burst;
@@ -70,10 +72,14 @@ class LoadFittingTest {
         rig.load = () -> next(SCENARIO, StackVersion.RELEASE);
     }
 
-    private LoadLevel next(String scenario, StackVersion version) {
+    private LoadPlanner planner() {
         var trials = new TrialRequest(
                 OptionalLong.empty(), 2, false, Optional.empty(), false, Optional.empty(), gate, against, options);
-        return new LoadPlanner(trials, of -> of == StackVersion.RELEASE ? release : reference)
+        return new LoadPlanner(trials, of -> of == StackVersion.RELEASE ? release : reference, earlierGates);
+    }
+
+    private LoadLevel next(String scenario, StackVersion version) {
+        return planner()
                 .next(
                         rig.experiment().inject(rig.fault),
                         Histories.began(scenario, Trial.ONLY, Expectation.held())
@@ -120,6 +126,39 @@ class LoadFittingTest {
 
     private String rates() {
         return release.stream().map(attempt -> "" + attempt.fittedPercent()).collect(Collectors.joining(" "));
+    }
+
+    private void nextGate(double freeCpus) {
+        assemble();
+        earlierGates = Optional.of(new FittedRates(
+                folder.resolve("rates"), new HostSpeed(2, Optional.of(freeCpus), 60), rig.progress::add));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REFERENCE, 1.9, 50", "REFERENCE, 1.1, 100 50", "RELEASE, 1.9, 100 50"})
+    void aLaterGateOnALikeHostBeginsAtTheRateThatFittedTheReference(
+            StackVersion deployed, double freeCpus, String rates) {
+        nextGate(2);
+        var first = run(0.9, experiment -> experiment).history();
+        planner().ended(rig.experiment().inject(rig.fault), first, deployed);
+
+        nextGate(freeCpus);
+        rig.load = () -> next(first.began().setting().scenario(), StackVersion.RELEASE);
+        run(0.9, experiment -> experiment);
+
+        assertThat(rates()).isEqualTo(rates);
+    }
+
+    @Test
+    void aRateThatLeftEnoughCpuIsForgotten() {
+        nextGate(2);
+        earlierGates.orElseThrow().keep(SCENARIO, 50);
+        var attempt = run(0.2, experiment -> experiment).history();
+
+        planner().ended(rig.experiment().inject(rig.fault), attempt, StackVersion.REFERENCE);
+
+        assertThat(rates()).isEqualTo("50");
+        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).isEmpty();
     }
 
     @ParameterizedTest
