@@ -115,7 +115,7 @@ final class ApiCaller implements AutoCloseable {
         return callOn(call, kept);
     }
 
-    /** The round's records, with a new one for that request. Other records may refer to those of the round, and later requests need them. */
+    /** The round's records, with a new one for that request. Later requests need the round's own, which others may refer to. */
     KnownRecords withSpareRecord(ApiCall call) {
         var collection = call.subject().orElseThrow().getValue().collection();
         var records = round.without(collection);

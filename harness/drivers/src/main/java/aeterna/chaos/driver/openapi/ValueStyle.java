@@ -1,6 +1,6 @@
 package aeterna.chaos.driver.openapi;
 
-/** Where the values of a request come from, in the order in which they are tried. Generated ones come first, because they are new each time. */
+/** Where the values of a request come from, in the order of their tries. Generated ones come first, because they are always new. */
 enum ValueStyle {
     GENERATED,
     FIELD_EXAMPLES,

@@ -147,7 +147,9 @@ class OpenApiReaderTest {
         var operation = read(HEAD + """
                         paths:
                           /users/{name}/servers/{server_name}/settings:
-                            patch: {requestBody: {content: {application/json: {schema: {required: [name], properties: {name: {type: string}}}}}}}
+                            patch:
+                              requestBody:
+                                content: {application/json: {schema: {required: [name], properties: {name: {type: string}}}}}
                         """).operations().get(0);
 
         assertThat(operation.requests().get(0).body()).contains("{\"name\":\"${id2}\"}");
