@@ -145,6 +145,22 @@ final class OperationTemplates {
                 .replaceAll("\\${$1}");
     }
 
+    /** @param body kept, because a large document has thousands of variants, and a copy costs less than generating each */
+    private record GeneratedRequest(ApiRequest request, Optional<JsonNode> body) {
+        ApiRequest with(FieldValue choice) {
+            var fields = body.orElseThrow().asObject().deepCopy();
+            choice.setIn(fields);
+            return new ApiRequest(
+                    request.optionalFields(),
+                    choice.described(),
+                    request.path(),
+                    Optional.of(JsonMapper.shared().writeValueAsString(fields)),
+                    request.form(),
+                    request.headers(),
+                    request.references());
+        }
+    }
+
     private final class OperationSource {
         private final String method;
         private final String path;
@@ -173,20 +189,18 @@ final class OperationTemplates {
             var requests = new LinkedHashMap<List<Object>, ApiRequest>();
             for (var optional : List.of(false, true)) {
                 for (var style : EnumSet.range(ValueStyle.GENERATED, ValueStyle.WHOLE_EXAMPLE)) {
-                    var request = request(optional, style, Optional.empty());
+                    var request = generate(optional, style).request();
                     requests.putIfAbsent(
                             List.of(request.path(), request.body(), request.form(), request.headers()), request);
                 }
             }
-            return Stream.concat(
-                            requests.values().stream(),
-                            variants().flatMap(BodyVariants::choices).map(this::with))
-                    .toList();
+            var chosen = variants().flatMap(all -> all.choices().map(plainest()::with));
+            return Stream.concat(requests.values().stream(), chosen).toList();
         }
 
         List<ApiRequest> fallbacks(List<ApiRequest> requests) {
             var data = new RequestData(parts, routes, route, ValueStyle.GUESSED);
-            var guessed = request(data, false, ValueStyle.GUESSED, Optional.empty());
+            var guessed = generate(data, false, ValueStyle.GUESSED).request();
             var last = lastParameter();
             // A name in place of a number could be the id of another record.
             var byName = Stream.of(guessed)
@@ -215,8 +229,12 @@ final class OperationTemplates {
 
         List<ApiLimit> limits() {
             return variants()
-                    .flatMap(BodyVariants::limits)
-                    .map(limit -> new ApiLimit(limit.rule(), limit.within().map(this::with), with(limit.beyond())))
+                    .flatMap(all -> {
+                        var plain = plainest();
+                        return all.limits()
+                                .map(limit -> new ApiLimit(
+                                        limit.rule(), limit.within().map(plain::with), plain.with(limit.beyond())));
+                    })
                     .toList();
         }
 
@@ -232,16 +250,16 @@ final class OperationTemplates {
                     .map(shape -> new BodyVariants(shape, parts));
         }
 
-        private ApiRequest with(FieldValue choice) {
-            return request(false, ValueStyle.GENERATED, Optional.of(choice));
+        private GeneratedRequest plainest() {
+            return generate(false, ValueStyle.GENERATED);
         }
 
-        private ApiRequest request(boolean optional, ValueStyle style, Optional<FieldValue> choice) {
+        private GeneratedRequest generate(boolean optional, ValueStyle style) {
             var data = new RequestData(parts, routes, route, style);
-            return request(optional ? data.withOptionalFields() : data, optional, style, choice);
+            return generate(optional ? data.withOptionalFields() : data, optional, style);
         }
 
-        private ApiRequest request(RequestData data, boolean optional, ValueStyle style, Optional<FieldValue> choice) {
+        private GeneratedRequest generate(RequestData data, boolean optional, ValueStyle style) {
             var target = PATH_PARAMETER
                     .matcher(path)
                     .replaceAll(
@@ -268,7 +286,6 @@ final class OperationTemplates {
             var content = body.map(RequestBody::getContent).orElseGet(Content::new);
             var json = DocumentParts.json(content);
             var tree = json.map(type -> content(data, type.getValue(), style));
-            choice.ifPresent(one -> one.setIn(tree.orElseThrow().asObject()));
             var text = tree.map(JsonMapper.shared()::writeValueAsString);
             json.ifPresent(type -> headers.put("Content-Type", type.getKey().replace("*/*", "application/json")));
             if (json.isEmpty() && content.containsKey(FORM)) {
@@ -278,8 +295,8 @@ final class OperationTemplates {
                 throw new CannotGenerate(
                         "its body is " + content.keySet().iterator().next());
             }
-            var chosen = choice.map(FieldValue::described).orElse("");
-            return new ApiRequest(optional, chosen, target + query, text, form, headers, data.references());
+            return new GeneratedRequest(
+                    new ApiRequest(optional, "", target + query, text, form, headers, data.references()), tree);
         }
 
         private Optional<String> value(RequestData data, Parameter parameter, boolean required) {
