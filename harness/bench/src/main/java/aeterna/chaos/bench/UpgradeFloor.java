@@ -8,11 +8,8 @@ import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 
 /** The least time in which a gate can pass an upgrade: one installation, the baseline, and each step with its observation. */
 public final class UpgradeFloor {
@@ -36,17 +33,14 @@ public final class UpgradeFloor {
 
     private static Duration of(History upgrade) {
         var judging = upgrade.began().judging();
-        var limit = upgrade.all(Finding.class)
+        var observation = upgrade.all(Finding.class)
                 .filter(finding -> PromiseIds.covers("recoveryTime", finding.id()))
                 .flatMap(finding -> finding.limit().stream())
-                .max(Comparator.naturalOrder())
-                .orElse(Duration.ZERO);
+                .reduce(judging.quiet(), (one, other) -> one.compareTo(other) > 0 ? one : other);
         var forward = upgrade.first(Entry.InjectionDone.class).orElseThrow().at()
                 - upgrade.injectedAt().orElseThrow();
         var back = upgrade.healedAt().orElseThrow()
                 - upgrade.first(ReleaseEvent.RollbackBegan.class).orElseThrow().at();
-        return LongStream.of(forward, back)
-                .mapToObj(step -> Collections.max(List.of(limit, judging.quiet().plusNanos(step))))
-                .reduce(judging.baseline(), Duration::plus);
+        return judging.baseline().plus(observation.multipliedBy(2)).plusNanos(forward + back);
     }
 }

@@ -402,7 +402,7 @@ final class Attempt {
 
     /** Requests that are in flight when the clients seem to have recovered may still fail. */
     private boolean recoveredForCertain() {
-        if (clients.recovered(course.requested(lastEvent), lastEvent, seemedRecovered)) {
+        if (clients.recovered(lastEvent, seemedRecovered)) {
             return clients.decided(seemedRecovered) && clients.served(landedAt);
         }
         seemedRecovered = time.nanos();
@@ -464,15 +464,7 @@ final class Attempt {
         if (abandoned()) {
             return;
         }
-        steps.endedAt(new FinalObservation(
-                        experiment,
-                        time,
-                        recorder,
-                        guard,
-                        clients,
-                        steadiness,
-                        this::givesUp,
-                        course.requested(lastEvent))
+        steps.endedAt(new FinalObservation(experiment, time, recorder, guard, clients, steadiness, this::givesUp)
                 .untilQuiet(lastEvent));
     }
 

@@ -24,11 +24,6 @@ interface FaultCourse {
         return true;
     }
 
-    /** The moment from which the promised limit counts, for the injection or removal that returned at that one. */
-    default long requested(long returned) {
-        return returned;
-    }
-
     /** The hold has timed out. */
     default void timedOut() throws InterruptedException {}
 

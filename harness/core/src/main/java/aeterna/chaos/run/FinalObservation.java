@@ -9,11 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/**
- * Watches the stack after the fault until clients and health checks have been quiet, or until the runner stops waiting.
- *
- * @param requested when the last event was requested
- */
+/** Watches the stack after the fault until clients and health checks have been quiet, or until the runner stops waiting. */
 record FinalObservation(
         Experiment experiment,
         Timekeeper time,
@@ -21,8 +17,7 @@ record FinalObservation(
         AttemptGuard guard,
         RunningClients clients,
         CheckWatch steadiness,
-        BooleanSupplier givesUp,
-        long requested) {
+        BooleanSupplier givesUp) {
 
     /**
      * Returns the moment at which the observation ended. A failure that shows only in the requests in flight at that moment resumes the
@@ -74,7 +69,7 @@ record FinalObservation(
                         || by - unsteady > experiment.judging().quiet().toNanos())
                 // The logins come first, because the requests cost more to evaluate.
                 && LoginOutages.sampled(notes.history())
-                && clients.recovered(requested, lastEvent, by);
+                && clients.recovered(lastEvent, by);
     }
 
     /** Waits for the outcome of what was under way at that moment: requests in flight, or a failing health check. */

@@ -111,9 +111,9 @@ final class RunningClients {
         return timeout.compareTo(needed) > 0 ? timeout : needed;
     }
 
-    /** Whether by a moment the promised time had passed since an event's request, and the clients' quiet period since its end. */
-    boolean recovered(long requested, long event, long by) {
-        return by - requested >= observation().toNanos()
+    /** Whether by a moment the promised time had passed since an event, and all clients had been served for their quiet period. */
+    boolean recovered(long event, long by) {
+        return by - event >= observation().toNanos()
                 && reached(by, served -> served.quietAt(event))
                 && LoginOutages.workSince(notes.endingAt(by), event);
     }

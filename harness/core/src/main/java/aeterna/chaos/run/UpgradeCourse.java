@@ -43,15 +43,6 @@ record UpgradeCourse(
                 < time.nanos() - experiment.judging().quiet().toNanos();
     }
 
-    /** A step returns only when it is complete. Its limit counts from the request, as that of any rollout does. */
-    @Override
-    public long requested(long returned) {
-        var history = recorder.history();
-        return history.last(ReleaseEvent.RollbackBegan.class)
-                .map(ReleaseEvent.RollbackBegan::at)
-                .orElse(history.injectedAt().orElseThrow());
-    }
-
     @Override
     public void timedOut() throws InterruptedException {
         var look = steadiness.look();

@@ -30,8 +30,8 @@ class UpgradeCourseTest extends RunnerRig {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 30", "12, 30", "40, 55"})
-    void aStepIsObservedForItsLimitAndForTheQuietPeriodAfterIt(int takes, long observed) {
+    @CsvSource({"2, 32", "12, 42", "40, 70"})
+    void aStepIsObservedForItsWholeLimitAfterItIsComplete(int takes, long observed) {
         var history = upgrade(() -> rig.time.pass(ofSeconds(takes)));
 
         var rollback = history.removalBegan().orElseThrow();
@@ -46,7 +46,7 @@ class UpgradeCourseTest extends RunnerRig {
     void anOutageThatBeginsAfterALongStepIsObservedToItsEnd() {
         var history = upgrade(() -> {
             rig.time.pass(ofSeconds(40));
-            rig.time.at(rig.time.nanos() + ofSeconds(14).toNanos(), () -> rig.service.fail(ofSeconds(35)));
+            rig.time.at(rig.time.nanos() + ofSeconds(28).toNanos(), () -> rig.service.fail(ofSeconds(35)));
         });
 
         assertThat(history.judged().verdict()).isEqualTo(Verdict.BROKEN);
