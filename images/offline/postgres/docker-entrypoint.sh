@@ -1,19 +1,34 @@
 #!/bin/sh
-# Makes the database that the variables of the official image describe, where there is none yet, and starts the server.
+# Makes the database that the variables and scripts of the official image describe, where there is none yet, and starts the server.
 set -eu
 
-if [ "$1" = postgres ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
-  user=${POSTGRES_USER:-postgres}
-  : "${POSTGRES_PASSWORD:?must be set}"
+case $1 in
+  -*) set -- postgres "$@" ;;
+  postgres) ;;
+  *) exec "$@" ;;
+esac
+
+if [ ! -s "$PGDATA/PG_VERSION" ]; then
+  export POSTGRES_USER="${POSTGRES_USER:-postgres}"
+  export POSTGRES_DB="${POSTGRES_DB:-$POSTGRES_USER}"
+  method=${POSTGRES_HOST_AUTH_METHOD:-scram-sha-256}
+  [ "$method" = trust ] || : "${POSTGRES_PASSWORD:?must be set}"
   mkdir -p "$PGDATA"
   chmod 700 "$PGDATA"
   password=$(mktemp)
-  printf '%s\n' "$POSTGRES_PASSWORD" >"$password"
-  initdb --username="$user" --pwfile="$password" --encoding=UTF8 --auth-local=trust --auth-host=scram-sha-256 >/dev/null
+  printf '%s\n' "${POSTGRES_PASSWORD:-}" >"$password"
+  eval 'initdb --username="$POSTGRES_USER" --pwfile="$password" --encoding=UTF8 --auth-local=trust --auth-host="$method"' \
+    "${POSTGRES_INITDB_ARGS:-}" >/dev/null
   rm "$password"
-  printf 'host all all all scram-sha-256\n' >>"$PGDATA/pg_hba.conf"
+  printf 'host all all all %s\n' "$method" >>"$PGDATA/pg_hba.conf"
   pg_ctl --wait --options="-c listen_addresses=''" start >/dev/null
-  [ "${POSTGRES_DB:-$user}" = postgres ] || createdb --username="$user" "${POSTGRES_DB:-$user}"
+  [ "$POSTGRES_DB" = postgres ] || createdb --username="$POSTGRES_USER" "$POSTGRES_DB"
+  for script in /docker-entrypoint-initdb.d/*; do
+    case $script in
+      *.sh) bash -e "$script" ;;
+      *.sql | *.sql.gz) zcat -f "$script" | psql -v ON_ERROR_STOP=1 --username="$POSTGRES_USER" --dbname="$POSTGRES_DB" ;;
+    esac
+  done
   pg_ctl --wait --mode=fast stop >/dev/null
 fi
 exec "$@" -c listen_addresses='*'
