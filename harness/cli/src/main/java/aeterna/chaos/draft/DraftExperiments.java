@@ -78,10 +78,8 @@ final class DraftExperiments {
         targets.forEach(target -> want(faults.crash(target)));
         targets.forEach(target -> want(faults.nodeFailure(target)));
         want(faults.zoneFailure(entry));
-        // A rollout includes graceful kills.
-        targets.stream()
-                .filter(target -> !wanted.containsKey(List.of(DraftEvent.ROLLOUT, target.keys())))
-                .forEach(target -> want(faults.stop(target)));
+        // A rollout includes graceful kills, and gives its limit to an upgrade of that workload.
+        targets.forEach(target -> want(faults.replacement(target)));
     }
 
     private void want(DraftExperiment experiment) {

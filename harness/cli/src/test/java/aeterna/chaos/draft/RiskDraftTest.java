@@ -77,6 +77,17 @@ class RiskDraftTest {
     }
 
     @Test
+    void theUpgradeOfASinglePodDoesNotGetTheLimitOfItsNodeFailure() throws IOException {
+        var file = draft(served("Deployment", "front", 1, ""), MAIL);
+
+        assertThat(file.promises().recoveryTime()).hasSeconds(390);
+        assertThat(List.of("front", "mail"))
+                .allSatisfy(workload -> assertThat(
+                                file.upgradeReplacing(List.of(workload)).times().recoveryTime())
+                        .hasSeconds(30));
+    }
+
+    @Test
     void aStoreWithoutAClientLoosensTheDrainToo() throws IOException {
         assertThat(limits(draft(WEB, pods("StatefulSet", "db", 1, "image: postgres")), "drain-web"))
                 .isEqualTo("30 []");
@@ -118,7 +129,7 @@ class RiskDraftTest {
                 .toList();
 
         assertThat(named)
-                .contains("power-off-zone[web]", "freeze-leaders-node[cache]", "kill-pod-gracefully[single5]")
+                .contains("power-off-zone[web]", "freeze-leaders-node[cache]", "roll-out[single5]")
                 .isSubsetOf(offered.stream().map(AimedFault::name).toList());
     }
 
