@@ -32,7 +32,7 @@ public record UsageWatch(Testbed testbed, List<String> namespaces, Clock clock) 
 
     @Override
     public Watch watch(Recorder recorder) {
-        var began = new AtomicReference<>(Optional.of(sample()));
+        var began = new AtomicReference<Optional<Sample>>(Optional.empty());
         return new Watch() {
             @Override
             public void beforeFault(BlastRadius hit) {
@@ -40,7 +40,7 @@ public record UsageWatch(Testbed testbed, List<String> namespaces, Clock clock) 
             }
 
             @Override
-            public void upgraded() {
+            public void underLoad() {
                 began.set(Optional.of(sample()));
             }
 

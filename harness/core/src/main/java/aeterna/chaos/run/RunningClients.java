@@ -54,14 +54,18 @@ final class RunningClients {
         surge = new Surge(experiment.surging());
     }
 
-    /** Starts the clients and waits for their warm-up. */
-    void start(PreviousExperiment previous, LoadLevel load) throws Exception {
+    /** Starts the clients, and returns when it began to. A client may need long to learn its requests. */
+    long start() throws Exception {
         var started = time.nanos();
         var name = notes.history().began().setting().scenario();
         var checked = ledger.checking(name, experiment.safetyOnly(), experiment.workload());
         time.within(
                 experiment.timeout(),
                 () -> workload = Workload.together(checked, surge).start(time, notes));
+        return started;
+    }
+
+    void warmUp(long started, PreviousExperiment previous, LoadLevel load) throws Exception {
         new WarmUp(experiment, load, time, notes, guard).await(started, previous);
         workload.parts().forEach(Workload.Running::endBaseline);
         workload.follow(notes::history);

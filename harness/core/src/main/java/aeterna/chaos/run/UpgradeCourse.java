@@ -32,7 +32,7 @@ record UpgradeCourse(
     @Override
     public void landed() throws InterruptedException {
         if (!fault.stuck()) {
-            recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::upgraded));
+            recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::underLoad));
         }
     }
 

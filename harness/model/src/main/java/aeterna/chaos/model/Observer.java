@@ -30,8 +30,8 @@ public interface Observer {
         /** Called once the fault's targets are chosen, just before it is injected. */
         default void beforeFault(BlastRadius hit) {}
 
-        /** Called when an upgrade has ended, and the release's pods serve the clients. */
-        default void upgraded() {}
+        /** Called when a version begins to bear the load: once the clients have started, and again when an upgrade has ended. */
+        default void underLoad() {}
 
         /** Called after an upgrade: before its rollback, and before the clients stop. */
         default void beforeEnd() {}
