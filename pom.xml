@@ -4,7 +4,7 @@
     <modelVersion>4.0.0</modelVersion>
     <groupId>aeterna</groupId>
     <artifactId>aeterna-chaos-parent</artifactId>
-    <version>1.2.0</version>
+    <version>2.0.0</version>
     <packaging>pom</packaging>
     <description>Chaos and failover testing for Kubernetes: injects faults under load, and checks recovery time and data loss</description>
 

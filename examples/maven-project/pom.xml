@@ -17,7 +17,7 @@
         <dependency>
             <groupId>aeterna</groupId>
             <artifactId>aeterna-chaos</artifactId>
-            <version>1.2.0</version>
+            <version>2.0.0</version>
             <!-- The launcher provides it, and its libraries, to the extensions in src/main. -->
             <scope>provided</scope>
         </dependency>

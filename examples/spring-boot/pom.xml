@@ -35,7 +35,7 @@
         <dependency>
             <groupId>aeterna</groupId>
             <artifactId>aeterna-chaos-junit</artifactId>
-            <version>1.2.0</version>
+            <version>2.0.0</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
