@@ -104,7 +104,12 @@ public record ApiDescription(List<ApiOperation> operations, boolean secured) {
             Optional<String> body,
             Map<String, String> form,
             Map<String, String> headers,
-            Map<String, RecordReference> references) {}
+            Map<String, RecordReference> references) {
+        /** The choice of that value for a field. */
+        public static String choiceOf(String field, String value) {
+            return field + "=" + value;
+        }
+    }
 
     /**
      * A limit of one field. Its requests are sent only if a release changes it, because extreme values can overflow an application's sums.

@@ -10,7 +10,6 @@ import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.OperationResult.CallPass;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
-import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
@@ -86,8 +85,7 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
         /** A release that was examined and then not rolled back has nothing new to show. */
         @Override
         public void follow(Supplier<History> history) {
-            examinedAlready = () -> history.get().isUpgrade()
-                    && history.get().first(ReleaseEvent.RollbackBegan.class).isEmpty()
+            examinedAlready = () -> history.get().runsRelease()
                     && history.get()
                             .all(OperationsCalled.class)
                             .anyMatch(called -> called.pass() == CallPass.BEFORE_REMOVAL

@@ -1,6 +1,5 @@
 package aeterna.chaos.run;
 
-import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.check.Outages;
 import aeterna.chaos.check.UsedUpRateLimits;
@@ -11,6 +10,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
@@ -86,7 +86,7 @@ final class EarlyVerdict {
     void judgeRelease() {
         violations = experiment.judge(notes.endingAt(time.nanos())).findings().stream()
                 .filter(finding -> finding.verdict() == Verdict.BROKEN)
-                .filter(finding -> finding.lostData() || finding.id().equals(ImplicitChecks.OPERATIONS))
+                .filter(finding -> finding.lostData() || finding.id().equals(PromiseIds.OPERATIONS))
                 .toList();
         violations.forEach(finding -> progress.report("already BROKEN: " + finding.because()));
     }

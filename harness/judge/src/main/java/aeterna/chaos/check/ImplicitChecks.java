@@ -20,9 +20,6 @@ import java.util.stream.Stream;
 
 /** What is judged in every experiment, whether it was promised or not. A check appears among the findings only if it failed. */
 public final class ImplicitChecks {
-    /** The id of the check of an API's operations. */
-    public static final String OPERATIONS = "operations";
-
     /** Their ids. */
     public static final List<String> IDS = List.of(
             "noDataLoss",
@@ -34,7 +31,7 @@ public final class ImplicitChecks {
             "faultCompletes",
             "healthyAtEnd",
             "latencyRestored",
-            OPERATIONS);
+            PromiseIds.OPERATIONS);
 
     private ImplicitChecks() {}
 

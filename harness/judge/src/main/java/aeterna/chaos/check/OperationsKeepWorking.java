@@ -8,8 +8,8 @@ import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.OperationResult.CallOutcome;
 import aeterna.chaos.model.OperationResult.CallPass;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
-import aeterna.chaos.model.ReleaseEvent;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -30,7 +30,7 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
 
     @Override
     public String id() {
-        return ImplicitChecks.OPERATIONS;
+        return PromiseIds.OPERATIONS;
     }
 
     @Override
@@ -52,9 +52,9 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         var client = "client " + before.origin();
         var inPlace = pass(history, before.origin(), CallPass.BEFORE_REMOVAL);
         var atEnd = pass(history, before.origin(), CallPass.AT_END);
-        var complete = history.first(ReleaseEvent.RollbackBegan.class).isPresent()
-                ? inPlace.isPresent() && atEnd.isPresent()
-                : atEnd.isPresent() || (inPlace.isPresent() && history.isUpgrade());
+        var complete = history.runsRelease()
+                ? inPlace.isPresent() || atEnd.isPresent()
+                : atEnd.isPresent() && (inPlace.isPresent() || !history.isUpgrade());
         if (!complete) {
             doubts.add(client + " did not finish calling its operations after the fault");
         }
@@ -71,7 +71,7 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
                 // What the client's own requests have used up does not come back with the removal.
                 var cameBack = atEnd.filter(end -> worked(end, result)).isPresent();
                 var ambiguous = result.outcome() == CallOutcome.REFUSED || result.outcome() == CallOutcome.DIFFERED;
-                if (result.outcome() == CallOutcome.FAILED || (ambiguous && cameBack)) {
+                if (result.outcome().isDefect() || (ambiguous && cameBack)) {
                     broken.add(new FailedCall(result, called.pass()));
                 } else if (result.outcome() == CallOutcome.REFUSED) {
                     doubts.add(result.operation() + " worked before the fault, and is now refused: " + result.text()
@@ -127,10 +127,7 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         if (!history.isUpgrade()) {
             return pass == CallPass.AT_END ? "at the end" : "while the fault was in place";
         }
-        return pass == CallPass.AT_END
-                        && history.first(ReleaseEvent.RollbackBegan.class).isPresent()
-                ? "after the rollback"
-                : "with the release";
+        return pass == CallPass.AT_END && !history.runsRelease() ? "after the rollback" : "with the release";
     }
 
     @Override

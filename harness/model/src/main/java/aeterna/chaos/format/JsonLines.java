@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,8 +109,8 @@ public final class JsonLines<T> implements LineWriter<T> {
         var line = new ByteArrayOutputStream();
         var chunk = new byte[CHUNK];
         var number = 0;
-        try (var in = Files.newInputStream(file)) {
-            in.skipNBytes(from);
+        try (var channel = Files.newByteChannel(file)) {
+            var in = Channels.newInputStream(channel.position(from));
             for (var length = in.read(chunk); length >= 0; length = in.read(chunk)) {
                 var start = 0;
                 for (var end = 0; end < length; end++) {

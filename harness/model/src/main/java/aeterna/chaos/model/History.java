@@ -165,6 +165,11 @@ public record History(List<Entry> entries) {
         return first(ReleaseEvent.UpgradeBegan.class).isPresent();
     }
 
+    /** Whether a release was deployed over its reference, and no rollback has begun. */
+    public boolean runsRelease() {
+        return isUpgrade() && first(ReleaseEvent.RollbackBegan.class).isEmpty();
+    }
+
     /** When the removal of a held fault began; empty for a one-shot fault. */
     public OptionalLong removalBegan() {
         var healed = healedAt();

@@ -115,7 +115,7 @@ public sealed interface LedgerEvent extends Entry {
         /** The first request that kept failing. */
         public Optional<OperationResult> firstFailure() {
             return results.stream()
-                    .filter(result -> result.outcome() == OperationResult.CallOutcome.FAILED)
+                    .filter(result -> result.outcome().isDefect())
                     .findFirst();
         }
     }

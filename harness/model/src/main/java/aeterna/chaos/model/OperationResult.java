@@ -20,8 +20,10 @@ public record OperationResult(String operation, String variant, CallOutcome outc
     /** After the fault, a request has worked if any of its tries has. */
     public enum CallOutcome {
         WORKED,
-        /** No answer, a server error, a missing route, or an answer without a field that it must have. */
+        /** No answer, a server error, or a missing route. */
         FAILED,
+        /** A successful answer that lacks a field that it must have, or that shows another value. */
+        WRONG,
         /** Any other 4xx. The client's earlier requests may explain it, as with a unique constraint. */
         REFUSED,
         /** The answer lacks an optional field, or shows another state. Other data or time may explain both. */
@@ -29,7 +31,12 @@ public record OperationResult(String operation, String variant, CallOutcome outc
         /** It was not sent, or met a rate limit. It proves nothing. */
         NOT_EXERCISED,
         /** The pass ended before it had enough tries. */
-        UNDECIDED
+        UNDECIDED;
+
+        /** Whether nothing but a defect explains it. */
+        public boolean isDefect() {
+            return this == FAILED || this == WRONG;
+        }
     }
 
     /** Whether it is about the same request. */

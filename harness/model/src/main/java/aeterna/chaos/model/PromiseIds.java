@@ -5,6 +5,9 @@ import java.util.stream.Stream;
 
 /** Finds the id of a promise that is known only by its text: one that has no finding, or a finding of format 1 or 2. */
 public final class PromiseIds {
+    /** The id of the check of an API's operations. */
+    public static final String OPERATIONS = "operations";
+
     private static final String TIME = "[\\d.]+ (?:s|min)";
 
     /** The texts of built-in promises, as regular expressions, and their ids. */

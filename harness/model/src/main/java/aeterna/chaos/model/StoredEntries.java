@@ -32,6 +32,7 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.OutageSaturated.class,
             RunEvent.LeaderHit.class,
             RunEvent.ReplicasSeen.class,
+            ReleaseEvent.UpgradeBegan.class,
             ReleaseEvent.UpgradeMeasured.class,
             ReleaseEvent.RollbackBegan.class,
             ReleaseEvent.Recalled.class,

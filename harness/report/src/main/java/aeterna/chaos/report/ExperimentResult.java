@@ -6,7 +6,6 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.LedgerEvent.OperationsCalled;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
@@ -241,10 +240,8 @@ public record ExperimentResult(
     /** The promises of a BROKEN result that are neither kept nor broken, in one sentence for each reason. */
     private static Stream<Remark> unproven(History history, List<Finding> deciding) {
         // The runner ends an upgrade at a broken operation, and what it then leaves out is no news.
-        if (history.isUpgrade()
-                && history.healedAt().isEmpty()
-                && history.all(OperationsCalled.class)
-                        .anyMatch(pass -> pass.firstFailure().isPresent())) {
+        if (history.runsRelease()
+                && deciding.stream().anyMatch(finding -> finding.id().equals(PromiseIds.OPERATIONS))) {
             return Stream.empty();
         }
         // The runner does not wait for redundancy once the recovery is certainly late.

@@ -2,6 +2,7 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
+import aeterna.chaos.model.OperationResult.CallOutcome;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -35,17 +36,21 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
         return Spans.of(pass.at() - REPEATS - Facts.BLUR, pass.at());
     }
 
-    /** The changed pods, or their database, must have logged an error again and again during the pass. */
+    /** For a request that failed, the changed pods or their database must have logged an error again and again during the pass. */
     Optional<FoundCause> cause() {
         if (!facts.history.isUpgrade()) {
             return Optional.empty();
         }
         var changed = PodVersions.of(facts);
+        // Neither an answer nor the database's log says which of several workloads is at fault.
+        var only = changed.stream().map(PodVersions::workload).findFirst().filter(_ -> changed.size() == 1);
+        if (pass.firstFailure().orElseThrow().outcome() == CallOutcome.WRONG) {
+            return only.map(workload -> rolledBack() ? VersionCauses.rollbackFails(workload) : answerChanged(workload));
+        }
         return changed.stream()
                 .flatMap(versions -> exception(versions).stream())
                 .findFirst()
-                // The database's log does not say which of several workloads sent the statement.
-                .or(() -> changed.size() == 1 ? violation(changed.getFirst().workload()) : Optional.empty());
+                .or(() -> only.flatMap(this::violation));
     }
 
     private boolean rolledBack() {
@@ -80,6 +85,16 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
 
     private FoundCause fails(PodSet workload) {
         return rolledBack() ? VersionCauses.rollbackFails(workload) : releaseFails(workload);
+    }
+
+    private FoundCause answerChanged(PodSet workload) {
+        return FoundCause.of(
+                        "answer-changed",
+                        workload,
+                        "The release of " + workload.title() + " changes the answer of "
+                                + pass.firstFailure().orElseThrow().operation() + ".")
+                .advising(
+                        "Keep the fields and values that existing clients read. Add the new form beside them, or under a new path.");
     }
 
     private FoundCause releaseFails(PodSet workload) {

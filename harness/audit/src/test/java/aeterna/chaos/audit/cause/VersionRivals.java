@@ -22,8 +22,8 @@ final class VersionRivals {
         return scene.successor("web", "b").starts(1, 5);
     }
 
-    private static Explanation failedOperation(Scene scene) {
-        var failed = new OperationResult("GET /report", "", OperationResult.CallOutcome.FAILED, "HTTP 500");
+    private static Explanation failedOperation(Scene scene, OperationResult.CallOutcome outcome) {
+        var failed = new OperationResult("GET /report", "", outcome, "its error");
         return scene.rolledBack(51)
                 .add(new LedgerEvent.OperationsCalled(
                         Scene.at(50),
@@ -42,7 +42,7 @@ final class VersionRivals {
         });
         rivals.add("new-version-fails", "an exception of the new pods at their start", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE).logs(rival ? 2 : 40, rival ? 4 : 50, "TypeError: cannot compare None");
-            return failedOperation(scene);
+            return failedOperation(scene, OperationResult.CallOutcome.FAILED);
         });
         rivals.add("new-version-fails", "a constraint that other requests violate", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE);
@@ -52,7 +52,12 @@ final class VersionRivals {
                             rival ? 10 : 40,
                             50,
                             "[19] ERROR:  delete on table \"a\" violates foreign key constraint \"b\"");
-            return failedOperation(scene);
+            return failedOperation(scene, OperationResult.CallOutcome.FAILED);
+        });
+        rivals.add("answer-changed", "a server error that no log explains", (scene, rival) -> {
+            rollOut(scene, NEW_IMAGE);
+            return failedOperation(
+                    scene, rival ? OperationResult.CallOutcome.FAILED : OperationResult.CallOutcome.WRONG);
         });
         rivals.add("mixed-versions", "a new version that fails alone too", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE).logs(5, rival ? 26 : 16, ERROR);

@@ -47,7 +47,7 @@ final class ApiBaseline {
     /** The result of a successful request after the fault. */
     OperationResult judge(SentCall sent, ApiChanges changes) {
         return Stream.concat(lostFields(sent.answer().json(), changes), changedValues(sent, changes))
-                .min(Comparator.comparing(result -> result.outcome() != CallOutcome.FAILED))
+                .min(Comparator.comparing(result -> result.outcome() != CallOutcome.WRONG))
                 .orElse(sent.result());
     }
 
@@ -62,7 +62,7 @@ final class ApiBaseline {
 
     private OperationResult moved(String field, String other) {
         return call.result(
-                CallOutcome.FAILED,
+                CallOutcome.WRONG,
                 "'" + AnswerFields.shown(field) + "' has become '" + AnswerFields.shown(other)
                         + "', where existing clients do not find it");
     }
@@ -73,7 +73,7 @@ final class ApiBaseline {
                 || call.operation.route().endsWith("*")
                 || call.operation.requiredFields().contains(field);
         return call.result(
-                certain ? CallOutcome.FAILED : CallOutcome.DIFFERED,
+                certain ? CallOutcome.WRONG : CallOutcome.DIFFERED,
                 "the answer lacks '" + AnswerFields.shown(field) + "', which the document promises");
     }
 
@@ -85,10 +85,10 @@ final class ApiBaseline {
                 .filter(field -> !changes.mayChange(field, was.get(field).asString("")))
                 .map(field -> call.operation.safe()
                         ? call.result(
-                                RecordFields.namesState(field) ? CallOutcome.DIFFERED : CallOutcome.FAILED,
+                                RecordFields.namesState(field) ? CallOutcome.DIFFERED : CallOutcome.WRONG,
                                 "'" + field + "' was " + shown(was.get(field)) + ", and is now "
                                         + shown(now.get(field)))
-                        : call.result(CallOutcome.FAILED, "it overwrites '" + field + "', which it does not send"));
+                        : call.result(CallOutcome.WRONG, "it overwrites '" + field + "', which it does not send"));
     }
 
     /** A read is compared with the first one of its record, and a change with the answer before it. */

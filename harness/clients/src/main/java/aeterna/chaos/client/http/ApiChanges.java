@@ -3,6 +3,7 @@ package aeterna.chaos.client.http;
 import aeterna.chaos.client.ApiDescription;
 import aeterna.chaos.client.ApiDescription.ApiLimit;
 import aeterna.chaos.client.ApiDescription.ApiOperation;
+import aeterna.chaos.client.ApiDescription.ApiRequest;
 import aeterna.chaos.client.ApiSource;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -140,7 +141,7 @@ final class ApiChanges {
 
     /** Whether a field may lose that value. A version may show a value of an enum that it does not know as another one. */
     synchronized boolean mayChange(String field, String value) {
-        return ignored.contains(field) || oneSidedChoices.contains(field + "=" + value);
+        return ignored.contains(field) || oneSidedChoices.contains(ApiRequest.choiceOf(field, value));
     }
 
     synchronized List<String> dropped() {

@@ -1,6 +1,7 @@
 package aeterna.chaos.driver.openapi;
 
 import aeterna.chaos.client.ApiDescription;
+import aeterna.chaos.client.ApiDescription.ApiRequest;
 import io.swagger.v3.oas.models.media.Schema;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ final class BodyVariants {
                 .flatMap(choice -> RequestData.literal(choice).stream())
                 .filter(JsonNode::isValueNode)
                 .distinct()
-                .map(value -> new FieldValue(name, Optional.of(value), name + "=" + value.asString()))
+                .map(value -> new FieldValue(name, Optional.of(value), ApiRequest.choiceOf(name, value.asString())))
                 .toList();
         return values.size() > 1 ? values.stream() : Stream.empty();
     }
