@@ -72,13 +72,13 @@ final class DraftExperiments {
         want(faults.nodeFailure(entry));
         databases.stream().limit(1).forEach(database -> want(faults.inFlight(database)));
         // Every target gets one experiment before any gets a second. Replacing all pods finds callers that keep old
-        // addresses.
-        targets.forEach(
-                target -> want(faults.isReplicated(target) ? faults.replacement(target) : faults.crash(target)));
+        // addresses. It also gives the upgrade of a single pod a limit that is not that of its node failure.
+        targets.forEach(target -> want(
+                target.single() || faults.isReplicated(target) ? faults.replacement(target) : faults.crash(target)));
         targets.forEach(target -> want(faults.crash(target)));
         targets.forEach(target -> want(faults.nodeFailure(target)));
         want(faults.zoneFailure(entry));
-        // A rollout includes graceful kills, and gives its limit to an upgrade of that workload.
+        // A rollout includes graceful kills.
         targets.forEach(target -> want(faults.replacement(target)));
     }
 
