@@ -84,11 +84,11 @@ public final class CauseRules implements Explainer {
                                 !finding.id().equals("healthyAtEnd") || found.to() > facts.end - 2 * Facts.BLUR)
                         .stream())
                 .findFirst();
+        var operation = named(broken, PromiseIds.OPERATIONS).findFirst().flatMap(_ -> OperationCauses.of(facts));
         if (failure.isPresent()) {
-            return outage(facts, failure.get());
+            return outage(facts, failure.get(), operation);
         }
         var story = new Story(facts, facts.end);
-        var operation = named(broken, "operations").findFirst().flatMap(_ -> OperationCauses.of(facts));
         if (operation.isPresent()) {
             return explanation(
                     facts,
@@ -109,7 +109,7 @@ public final class CauseRules implements Explainer {
         return Stream.of(ids).flatMap(id -> findings.stream().filter(finding -> PromiseIds.covers(id, finding.id())));
     }
 
-    private static Explanation outage(Facts facts, Failure failure) {
+    private static Explanation outage(Facts facts, Failure failure, Optional<OperationCauses> operation) {
         var causes = new OutageCauses(facts, failure);
         var story = new Story(facts, failure.servedAgain());
         if (facts.isChange() || failure.began() > facts.fault + Spans.SECOND) {
@@ -132,7 +132,8 @@ public final class CauseRules implements Explainer {
         var cause = FoundCause.first(
                 () -> versions.ofPods(failure, causes.path()),
                 () -> versions.ofRemoval(failure, causes.path()),
-                causes::cause);
+                causes::cause,
+                () -> operation.flatMap(failed -> failed.causeOf(failure)));
         return explanation(facts, cause, lasting, story, causes.path(), failure.span());
     }
 

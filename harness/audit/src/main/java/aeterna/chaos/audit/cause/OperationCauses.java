@@ -53,6 +53,14 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
                 .or(() -> only.flatMap(this::violation));
     }
 
+    /** The same for a share of the load that got errors, if that never ended, and began in the same step. */
+    Optional<FoundCause> causeOf(Failure failure) {
+        return cause().filter(_ -> failure.wasAnswered()
+                && !failure.mayBeOverload(facts)
+                && failure.lastsToTheEnd(facts)
+                && rolledBack() == (failure.from() >= facts.rollback));
+    }
+
     private boolean rolledBack() {
         return pass.at() > facts.rollback;
     }

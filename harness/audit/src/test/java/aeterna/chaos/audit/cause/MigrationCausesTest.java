@@ -22,7 +22,7 @@ class MigrationCausesTest {
     }
 
     private Explanation of(String id) {
-        return Rivals.all().get(id).twins().explain(scene, false);
+        return Rivals.first(id).twins().explain(scene, false);
     }
 
     @Test

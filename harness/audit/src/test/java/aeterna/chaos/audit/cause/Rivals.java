@@ -1,8 +1,8 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Explanation;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 
 /** For each cause, two histories with the same symptoms: one in which it is true, and one of its nearest rival. */
 final class Rivals {
@@ -19,13 +19,20 @@ final class Rivals {
         }
     }
 
-    private final Map<String, Rivalry> all = new LinkedHashMap<>();
+    private final List<Rivalry> all = new ArrayList<>();
 
     void add(String id, String rival, Twins twins) {
-        all.put(id, new Rivalry(id, rival, twins));
+        all.add(new Rivalry(id, rival, twins));
     }
 
-    static Map<String, Rivalry> all() {
+    static Rivalry first(String id) {
+        return all().stream()
+                .filter(rivalry -> rivalry.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    static List<Rivalry> all() {
         var rivals = new Rivals();
         RoutingRivals.addTo(rivals);
         PodRivals.addTo(rivals);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class RivalsTest {
     static Collection<Rivals.Rivalry> rivalries() {
-        return Rivals.all().values();
+        return Rivals.all();
     }
 
     private static Optional<String> id(Explanation found) {
@@ -38,7 +38,9 @@ class RivalsTest {
                 .results()
                 .map(row -> row.group(1));
 
-        assertThat(documented).containsExactlyInAnyOrderElementsOf(Rivals.all().keySet());
+        assertThat(documented)
+                .containsExactlyInAnyOrderElementsOf(
+                        Rivals.all().stream().map(Rivals.Rivalry::id).distinct().toList());
     }
 
     @ParameterizedTest
@@ -63,7 +65,7 @@ class RivalsTest {
         bound-to-one-pod,            bound-to-one-pod
         """)
     void theAuditGivesTheSameAdvice(String cause, String rule) {
-        var fix = Rivals.all().get(cause).twins().explain(new Scene(), false).fix();
+        var fix = Rivals.first(cause).twins().explain(new Scene(), false).fix();
 
         assertThat(AuditRules.all())
                 .filteredOn(one -> one.about().id().equals(rule))

@@ -5,9 +5,14 @@ import static aeterna.chaos.audit.cause.Scene.container;
 import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.OperationResult;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The rivals of the causes that lie in the difference between two versions. */
 final class VersionRivals {
@@ -22,16 +27,17 @@ final class VersionRivals {
         return scene.successor("web", "b").starts(1, 5);
     }
 
+    private static Scene withOperation(Scene scene, OperationResult.CallOutcome outcome) {
+        return scene.add(new LedgerEvent.OperationsCalled(
+                Scene.at(50),
+                ClientOrigin.of("web"),
+                OperationResult.CallPass.BEFORE_REMOVAL,
+                List.of(new OperationResult("GET /report", "", outcome, "its error")),
+                List.of()));
+    }
+
     private static Explanation failedOperation(Scene scene, OperationResult.CallOutcome outcome) {
-        var failed = new OperationResult("GET /report", "", outcome, "its error");
-        return scene.rolledBack(51)
-                .add(new LedgerEvent.OperationsCalled(
-                        Scene.at(50),
-                        ClientOrigin.of("web"),
-                        OperationResult.CallPass.BEFORE_REMOVAL,
-                        List.of(failed),
-                        List.of()))
-                .broken("operations");
+        return withOperation(scene, outcome).rolledBack(51).broken("operations");
     }
 
     static void addTo(Rivals rivals) {
@@ -53,6 +59,22 @@ final class VersionRivals {
                             50,
                             "[19] ERROR:  delete on table \"a\" violates foreign key constraint \"b\"");
             return failedOperation(scene, OperationResult.CallOutcome.FAILED);
+        });
+        rivals.add("new-version-fails", "an outage that ended while the operation kept failing", (scene, rival) -> {
+            rollOut(scene, NEW_IMAGE).logs(25, 60, "TypeError: cannot compare None");
+            return withOperation(scene, OperationResult.CallOutcome.FAILED)
+                    .add(new Finding(
+                            "operations",
+                            Verdict.BROKEN,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Duration.ZERO,
+                            "",
+                            List.of(),
+                            "operations",
+                            Reason.ERRORS))
+                    .failing(25, rival ? 35 : 61, "HTTP 500")
+                    .outage();
         });
         rivals.add("answer-changed", "a server error that no log explains", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE);
