@@ -1,5 +1,6 @@
 package aeterna.chaos.client.http;
 
+import aeterna.chaos.client.FreshValue;
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.format.SecretMask;
@@ -172,14 +173,15 @@ final class HttpConversation {
                 lastAnswer().status(), Reply.oneLine(redacted(lastAnswer().body())));
     }
 
-    /** Any saved value or cookie may be a credential. */
+    /** Any saved value or cookie may be a credential, unless the client derived it from its key. */
     Stream<String> tokens() {
+        var derived = FreshValue.all(values.key());
         return Stream.of(
                         values.values().values().stream(),
                         values.cookies().values().stream(),
                         lastAnswer().cookies().stream().map(HttpAnswer.SetCookie::value))
                 .flatMap(some -> some)
-                .filter(value -> value.length() >= SHORTEST_TOKEN);
+                .filter(value -> value.length() >= SHORTEST_TOKEN && !derived.containsValue(value));
     }
 
     String redacted(String text) {
