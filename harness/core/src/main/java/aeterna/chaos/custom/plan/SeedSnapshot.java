@@ -2,6 +2,7 @@ package aeterna.chaos.custom.plan;
 
 import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.model.Disk;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.stack.StackSettings;
@@ -48,6 +49,14 @@ record SeedSnapshot(String testbed, List<String> claims, Map<String, JsonNode> c
                     .toList();
         }
 
+        boolean hasStoreInMemory() {
+            var cluster = settings.testbed().cluster();
+            return pods.stream()
+                    .flatMap(pod ->
+                            cluster.manifest("v1", "Pod", pod.namespace(), pod.name()).flatMap(DataStore::in).stream())
+                    .anyMatch(Set.of(DataStore.REDIS, DataStore.MEMCACHED)::contains);
+        }
+
         SeedSnapshot describe() {
             var cluster = settings.testbed().cluster();
             var configuration = new HashMap<String, JsonNode>();
@@ -66,11 +75,12 @@ record SeedSnapshot(String testbed, List<String> claims, Map<String, JsonNode> c
         }
     }
 
-    /** Saves the volumes; empty if there is none, or if the seed may have written to another directory that a pod keeps. */
+    /** Saves the volumes; empty if there is none, or if the seed may have written to memory or to another directory that a pod keeps. */
     static Optional<SeedSnapshot> take(StackSettings settings, List<String> namespaces, long seedBegan) {
         var installed = Installed.in(settings, namespaces);
         var sinceSeed = settings.clock().since(seedBegan);
         if (installed.disks().isEmpty()
+                || installed.hasStoreInMemory()
                 || installed.mounts().stream()
                         .filter(mount -> mount.disk().isEmpty())
                         .flatMap(mount -> mount.idle().stream())

@@ -36,12 +36,17 @@ class UpgradeDataTest {
 
     private String installation = "first";
     private String outcome = "Complete";
+    private String image = "postgres";
     private final List<String> applied = new ArrayList<>();
     private StackSettings settings;
 
     private final FakeWorld world = new FakeWorld() {
         @Override
         public Optional<String> object(String apiVersion, String kind, String namespace, String name) {
+            if (kind.equals("Pod")) {
+                return Optional.of(
+                        "{apiVersion: v1, kind: Pod, spec: {containers: [{name: main, image: %s}]}}".formatted(image));
+            }
             return Optional.of("{metadata: {uid: %s}, status: {conditions: [{type: %s, status: 'True'}]}}"
                             .formatted(installation, outcome))
                     .filter(any -> kind.equals("Namespace") || !applied.isEmpty());
@@ -97,12 +102,13 @@ class UpgradeDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"nothing, 1", "a password, 2", "Helm's record, 1", "an emptyDir, 2", "a volume, 2"})
+    @CsvSource({"nothing, 1", "a password, 2", "Helm's record, 1", "an emptyDir, 2", "a volume, 2", "memory, 2"})
     void aLaterInstallationGetsTheSeededVolumesUnlessTheyWouldNotFit(String differs, int loads) throws IOException {
         var data = data("{run: echo loaded >> log}", "null");
         world.disks.mountsData = true;
         world.disks.onRestore = () -> world.pods("aeterna", Map.of())
                 .forEach(pod -> world.deletePod(pod.namespace(), pod.name(), pod.uid(), Optional.empty()));
+        image = differs.equals("memory") ? "redis" : image;
         var idle = Optional.of(differs.equals("an emptyDir") ? Duration.ZERO : Duration.ofMinutes(1));
         var uid = world.pod("aeterna", "app-1").orElseThrow().uid();
         world.disks.otherMounts.add(new Disks.DataMount(uid, "/uploads", Optional.empty(), idle, false));
