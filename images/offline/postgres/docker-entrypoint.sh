@@ -1,6 +1,8 @@
-#!/bin/sh
+#!/bin/bash
 # Makes the database that the variables and scripts of the official image describe, where there is none yet, and starts the server.
-set -eu
+set -euo pipefail
+
+sql() { psql -v ON_ERROR_STOP=1 --username="$POSTGRES_USER" --dbname="$POSTGRES_DB"; }
 
 case $1 in
   -*) set -- postgres "$@" ;;
@@ -26,7 +28,10 @@ if [ ! -s "$PGDATA/PG_VERSION" ]; then
   for script in /docker-entrypoint-initdb.d/*; do
     case $script in
       *.sh) bash -e "$script" ;;
-      *.sql | *.sql.gz) zcat -f "$script" | psql -v ON_ERROR_STOP=1 --username="$POSTGRES_USER" --dbname="$POSTGRES_DB" ;;
+      *.sql) sql <"$script" ;;
+      *.sql.gz) gzip -dc "$script" | sql ;;
+      *.sql.xz) xz -dc "$script" | sql ;;
+      *.sql.zst) zstd -dc "$script" | sql ;;
     esac
   done
   pg_ctl --wait --mode=fast stop >/dev/null
