@@ -1,4 +1,4 @@
--- Keeps a hash of each value in a sample of the rows of every table that has a primary key.
+-- Keeps a hash of each value in a sample of the rows of every table. A row is found again by its primary key, or else by its ctid.
 drop table if exists information_schema.chaos_rows;
 create unlogged table information_schema.chaos_rows (relation oid, name text, key jsonb, hashes jsonb);
 
@@ -9,16 +9,37 @@ create or replace function information_schema.chaos_hashes(one jsonb) returns js
   from jsonb_each(one)
 $$;
 
+-- Without a key, a row that has moved cannot be identified, so each of its values must still be somewhere in its column.
+-- The table is scanned only if a row has moved.
+create or replace function information_schema.chaos_missing_values(sampled oid, now regclass)
+returns table ("column" text, rows bigint) language plpgsql as $$
+begin
+  return query execute format($query$
+    with moved as (
+      select was.key, was.value from information_schema.chaos_rows r, jsonb_each_text(jsonb_strip_nulls(r.hashes)) was
+      where r.relation = $1 and was.key in (select attname from pg_attribute where attrelid = $2)
+        and was.value is distinct from (
+          select information_schema.chaos_hashes(to_jsonb(t.*)) ->> was.key from only %1$s t where t.ctid = (r.key ->> 'ctid')::tid)),
+    found as (
+      select distinct one.key, one.value from only %1$s t, jsonb_each_text(information_schema.chaos_hashes(to_jsonb(t.*))) one
+      where exists (select from moved) and (one.key, one.value) in (table moved))
+    select key, count(*) from moved where (key, value) not in (table found) group by key$query$, now) using sampled, now;
+end $$;
+
 -- The number of sampled rows in which a column has changed. The empty column stands for rows that are gone.
 create or replace function information_schema.chaos_changes() returns table (relation bigint, "column" text, rows bigint) language plpgsql as $$
 declare
   sampled record;
 begin
   for sampled in
-    select distinct on (r.relation) r.relation, c.oid::regclass now,
+    select distinct on (r.relation) r.relation, c.oid::regclass now, r.key ? 'ctid' keyless,
       (select string_agg(format('t.%1$I = k.%1$I', k), ' and ') from jsonb_object_keys(r.key) k) matches
     from information_schema.chaos_rows r join pg_class c on c.oid = coalesce(to_regclass(r.name), r.relation)
   loop
+    if sampled.keyless then
+      return query select sampled.relation::bigint, * from information_schema.chaos_missing_values(sampled.relation, sampled.now);
+      continue;
+    end if;
     begin
       return query execute format($query$
         with pair as (
@@ -40,17 +61,19 @@ declare
   keyed record;
 begin
   for keyed in
-    select c.oid, string_agg(format('%1$L, t.%1$I', a.attname), ', ') as key, pg_relation_size(c.oid) / 8192 + 1 as pages
-    from pg_class c join pg_index i on i.indrelid = c.oid and i.indisprimary
-      join pg_attribute a on a.attrelid = c.oid and a.attnum = any(i.indkey)
+    select c.oid, string_agg(format('%1$L, t.%1$I', coalesce(a.attname, 'ctid')), ', ') as key,
+      pg_relation_size(c.oid) / 8192 + 1 as pages
+    from pg_class c left join pg_index i on i.indrelid = c.oid and i.indisprimary
+      left join pg_attribute a on a.attrelid = c.oid and a.attnum = any(i.indkey)
     where c.relkind = 'r' and c.relpersistence <> 't' and c.relnamespace::regnamespace::text not in ('pg_catalog', 'information_schema')
     group by c.oid
   loop
     -- At most 1,000 rows, from about 200 pages.
     execute format($query$
       insert into information_schema.chaos_rows
-      select %1$s, %2$L, jsonb_build_object(%3$s), information_schema.chaos_hashes(to_jsonb(t.*))
-      from (select * from only %2$s tablesample system (%4$s) order by random() limit 1000) t$query$,
+      select %1$s, %2$L, key, information_schema.chaos_hashes(to_jsonb(one))
+      from (select jsonb_build_object(%3$s) as key, t.*::%2$s as one from only %2$s t tablesample system (%4$s)
+        order by random() limit 1000) sample$query$,
       keyed.oid, keyed.oid::regclass, keyed.key, least(100, 20000.0 / keyed.pages));
   end loop;
 end $$;
