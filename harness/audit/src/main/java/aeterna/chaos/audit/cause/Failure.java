@@ -203,6 +203,11 @@ record Failure(Client client, List<Op> all, List<Op> bad, Optional<Outage> outag
                 >= MOST;
     }
 
+    /** Whether most bad requests got a status of success, with other content than the client expected. */
+    boolean hadWrongAnswers() {
+        return share(op -> op.error().startsWith("HTTP 2")) >= MOST;
+    }
+
     /** Whether nothing listened for most requests. */
     boolean wasRefused() {
         return share(op -> REFUSED.matcher(op.error()).find()) >= MOST;

@@ -44,7 +44,7 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
         var changed = PodVersions.of(facts);
         // Neither an answer nor the database's log says which of several workloads is at fault.
         var only = changed.stream().map(PodVersions::workload).findFirst().filter(_ -> changed.size() == 1);
-        if (pass.firstFailure().orElseThrow().outcome() == CallOutcome.WRONG) {
+        if (answerIsWrong()) {
             return only.map(workload -> rolledBack() ? VersionCauses.rollbackFails(workload) : answerChanged(workload));
         }
         return changed.stream()
@@ -55,10 +55,14 @@ record OperationCauses(Facts facts, OperationsCalled pass) {
 
     /** The same for a share of the load that got errors, if that never ended, and began in the same step. */
     Optional<FoundCause> causeOf(Failure failure) {
-        return cause().filter(_ -> failure.wasAnswered()
+        return cause().filter(_ -> (answerIsWrong() ? failure.hadWrongAnswers() : failure.wasAnswered())
                 && !failure.mayBeOverload(facts)
                 && failure.lastsToTheEnd(facts)
                 && rolledBack() == (failure.from() >= facts.rollback));
+    }
+
+    private boolean answerIsWrong() {
+        return pass.firstFailure().orElseThrow().outcome() == CallOutcome.WRONG;
     }
 
     private boolean rolledBack() {

@@ -40,6 +40,20 @@ final class VersionRivals {
         return withOperation(scene, outcome).rolledBack(51).broken("operations");
     }
 
+    private static Scene withBrokenOperation(Scene scene, OperationResult.CallOutcome outcome) {
+        return withOperation(scene, outcome)
+                .add(new Finding(
+                        "operations",
+                        Verdict.BROKEN,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Duration.ZERO,
+                        "",
+                        List.of(),
+                        "operations",
+                        Reason.ERRORS));
+    }
+
     static void addTo(Rivals rivals) {
         rivals.add("old-version-fails", "new pods that are Ready too early", (scene, rival) -> {
             var fresh = rollOut(scene, NEW_IMAGE);
@@ -62,17 +76,7 @@ final class VersionRivals {
         });
         rivals.add("new-version-fails", "an outage that ended while the operation kept failing", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE).logs(25, 60, "TypeError: cannot compare None");
-            return withOperation(scene, OperationResult.CallOutcome.FAILED)
-                    .add(new Finding(
-                            "operations",
-                            Verdict.BROKEN,
-                            Optional.empty(),
-                            Optional.empty(),
-                            Duration.ZERO,
-                            "",
-                            List.of(),
-                            "operations",
-                            Reason.ERRORS))
+            return withBrokenOperation(scene, OperationResult.CallOutcome.FAILED)
                     .failing(25, rival ? 35 : 61, "HTTP 500")
                     .outage();
         });
@@ -80,6 +84,12 @@ final class VersionRivals {
             rollOut(scene, NEW_IMAGE);
             return failedOperation(
                     scene, rival ? OperationResult.CallOutcome.FAILED : OperationResult.CallOutcome.WRONG);
+        });
+        rivals.add("answer-changed", "server errors of the load beside a changed answer", (scene, rival) -> {
+            rollOut(scene, NEW_IMAGE);
+            return withBrokenOperation(scene, OperationResult.CallOutcome.WRONG)
+                    .failing(25, 61, rival ? "HTTP 500" : "HTTP 200 does not match 'expect'")
+                    .outage();
         });
         rivals.add("mixed-versions", "a new version that fails alone too", (scene, rival) -> {
             rollOut(scene, NEW_IMAGE).logs(5, rival ? 26 : 16, ERROR);
