@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Chooses the experiments of a draft: those with the highest risk that fit into ten minutes. */
+/** Chooses the experiments of a draft: those with the highest risk that fit into ten minutes, and those that the gate needs. */
 final class DraftExperiments {
 
     private static final Duration BUDGET = Duration.ofMinutes(10);
@@ -72,7 +72,7 @@ final class DraftExperiments {
         want(faults.nodeFailure(entry));
         databases.stream().limit(1).forEach(database -> want(faults.inFlight(database)));
         // Every target gets one experiment before any gets a second. Replacing all pods finds callers that keep old
-        // addresses. It also gives the upgrade of a single pod a limit that is not that of its node failure.
+        // addresses.
         targets.forEach(target -> want(
                 target.single() || faults.isReplicated(target) ? faults.replacement(target) : faults.crash(target)));
         targets.forEach(target -> want(faults.crash(target)));
@@ -89,11 +89,17 @@ final class DraftExperiments {
                 (first, again) -> first.noting(again.notes()));
     }
 
+    /** Without its rollout, the upgrade of a single pod would get the limit of its node failure. */
+    private static boolean limitsAnUpgrade(DraftExperiment experiment) {
+        return experiment.event() == DraftEvent.ROLLOUT && experiment.target().single();
+    }
+
     /** The first three are chosen whatever they take. */
     private DraftExperiments fitted(Predicate<DraftExperiment> informative) {
         for (var experiment : wanted.values()) {
             var extended = total.plus(experiment.time());
-            if (informative.test(experiment) && (chosen.size() < 3 || extended.compareTo(BUDGET) <= 0)) {
+            var fits = chosen.size() < 3 || extended.compareTo(BUDGET) <= 0;
+            if (limitsAnUpgrade(experiment) || (fits && informative.test(experiment))) {
                 chosen.add(experiment);
                 total = extended;
             } else {

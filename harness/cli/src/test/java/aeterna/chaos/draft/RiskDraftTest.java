@@ -78,10 +78,10 @@ class RiskDraftTest {
 
     @Test
     void theUpgradeOfASinglePodDoesNotGetTheLimitOfItsNodeFailure() throws IOException {
-        var file = draft(served("Deployment", "front", 1, ""), MAIL);
+        var file = draft(served("Deployment", "front", 1, ""), MAIL, SINGLES);
 
         assertThat(file.promises().recoveryTime().toSeconds()).isGreaterThan(30);
-        assertThat(List.of("front", "mail"))
+        assertThat(List.of("front", "mail", "single5"))
                 .allSatisfy(workload -> assertThat(
                                 file.upgradeReplacing(List.of(workload)).times().recoveryTime())
                         .hasSeconds(30));
@@ -129,7 +129,7 @@ class RiskDraftTest {
                 .toList();
 
         assertThat(named)
-                .contains("power-off-zone[web]", "freeze-leaders-node[cache]", "roll-out[single5]")
+                .contains("power-off-zone[web]", "freeze-leaders-node[cache]", "kill-pod-abruptly[single5]")
                 .isSubsetOf(offered.stream().map(AimedFault::name).toList());
     }
 
