@@ -10,6 +10,7 @@ import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /** The least time in which a gate can pass an upgrade: one installation, the baseline, and each step with its observation. */
 public final class UpgradeFloor {
@@ -36,7 +37,7 @@ public final class UpgradeFloor {
         var observation = upgrade.all(Finding.class)
                 .filter(finding -> PromiseIds.covers("recoveryTime", finding.id()))
                 .flatMap(finding -> finding.limit().stream())
-                .reduce(judging.quiet(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+                .reduce(judging.quiet(), BinaryOperator.maxBy(Duration::compareTo));
         var forward = upgrade.first(Entry.InjectionDone.class).orElseThrow().at()
                 - upgrade.injectedAt().orElseThrow();
         var back = upgrade.healedAt().orElseThrow()

@@ -262,9 +262,9 @@ final class Attempt {
 
     private void startClients() throws Exception {
         try {
-            var started = clients.start();
+            clients.start();
             recorder.tryTo("observer", AttemptRecorder.LOOK, () -> watches.forEach(Observer.Watch::underLoad));
-            clients.warmUp(started, runContext.previous(), runContext.load());
+            clients.warmUp(runContext.previous(), runContext.load());
         } catch (UnusableClientException unusable) {
             var problem = unusable.problem();
             // Any client's requests fail on a stack that has become unhealthy, and a further attempt may find it

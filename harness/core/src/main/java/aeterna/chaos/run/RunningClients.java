@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** The clients of one attempt, from their first request until their writes are read back. */
 final class RunningClients {
@@ -43,6 +44,8 @@ final class RunningClients {
     /** Assigned by the starting thread, so that a workload that starts after the timeout is still stopped. */
     private volatile Workload.Running workload;
 
+    private long started;
+
     RunningClients(
             Experiment experiment, RunLedger ledger, Timekeeper time, AttemptRecorder notes, AttemptGuard guard) {
         this.experiment = experiment;
@@ -54,18 +57,17 @@ final class RunningClients {
         surge = new Surge(experiment.surging());
     }
 
-    /** Starts the clients, and returns when it began to. A client may need long to learn its requests. */
-    long start() throws Exception {
-        var started = time.nanos();
+    /** A client may need long to learn its requests. That time counts towards the baseline. */
+    void start() throws Exception {
+        started = time.nanos();
         var name = notes.history().began().setting().scenario();
         var checked = ledger.checking(name, experiment.safetyOnly(), experiment.workload());
         time.within(
                 experiment.timeout(),
                 () -> workload = Workload.together(checked, surge).start(time, notes));
-        return started;
     }
 
-    void warmUp(long started, PreviousExperiment previous, LoadLevel load) throws Exception {
+    void warmUp(PreviousExperiment previous, LoadLevel load) throws Exception {
         new WarmUp(experiment, load, time, notes, guard).await(started, previous);
         workload.parts().forEach(Workload.Running::endBaseline);
         workload.follow(notes::history);
@@ -111,8 +113,7 @@ final class RunningClients {
 
     /** That timeout, or the time that the promises need if it is longer. */
     Duration atLeastObserved(Duration timeout) {
-        var needed = observation().plus(quiet());
-        return timeout.compareTo(needed) > 0 ? timeout : needed;
+        return ComparableUtils.max(timeout, observation().plus(quiet()));
     }
 
     /** Whether by a moment the promised time had passed since an event, and all clients had been served for their quiet period. */
@@ -156,7 +157,7 @@ final class RunningClients {
         workload.stop();
         var longest = notes.history().externalClients().stream()
                 .map(Client::deadline)
-                .reduce(AttemptRecorder.LOOK, (one, other) -> one.compareTo(other) > 0 ? one : other);
+                .reduce(AttemptRecorder.LOOK, ComparableUtils::max);
         if (!notes.insist("workload", longest, workload::idle)) {
             notes.trouble(
                     "workload", "requests were still in flight " + Words.of(longest) + " after the clients stopped");

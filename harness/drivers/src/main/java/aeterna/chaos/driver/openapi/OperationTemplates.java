@@ -82,9 +82,10 @@ final class OperationTemplates {
                 }
                 var source =
                         new OperationSource(method.name(), path, collection, parameters(item, operation), operation);
-                requests = source.requests();
+                var plainest = source.plainest();
+                requests = source.requests(plainest);
                 fallbacks = source.fallbacks(requests);
-                limits = source.limits();
+                limits = source.limits(plainest);
             } catch (CannotGenerate impossible) {
                 obstacle = impossible.getMessage();
             }
@@ -181,11 +182,15 @@ final class OperationTemplates {
                     .map(one -> parts.resolved(one, RequestBody::get$ref, Components::getRequestBodies));
         }
 
-        List<ApiRequest> requests() {
+        GeneratedRequest plainest() {
             // A path such as //host/ would take the client's credentials elsewhere.
             if (!path.matches("/(?![/\\\\])[^\\p{Cntrl}$]*") || method.equals("TRACE")) {
                 throw new CannotGenerate("its path or method cannot be sent");
             }
+            return generate(false, ValueStyle.GENERATED);
+        }
+
+        List<ApiRequest> requests(GeneratedRequest plainest) {
             var requests = new LinkedHashMap<List<Object>, ApiRequest>();
             for (var optional : List.of(false, true)) {
                 for (var style : EnumSet.range(ValueStyle.GENERATED, ValueStyle.WHOLE_EXAMPLE)) {
@@ -194,7 +199,7 @@ final class OperationTemplates {
                             List.of(request.path(), request.body(), request.form(), request.headers()), request);
                 }
             }
-            var chosen = variants().flatMap(all -> all.choices().map(plainest()::with));
+            var chosen = variants().flatMap(all -> all.choices().map(plainest::with));
             return Stream.concat(requests.values().stream(), chosen).toList();
         }
 
@@ -227,14 +232,11 @@ final class OperationTemplates {
             return Stream.empty();
         }
 
-        List<ApiLimit> limits() {
+        List<ApiLimit> limits(GeneratedRequest plainest) {
             return variants()
-                    .flatMap(all -> {
-                        var plain = plainest();
-                        return all.limits()
-                                .map(limit -> new ApiLimit(
-                                        limit.rule(), limit.within().map(plain::with), plain.with(limit.beyond())));
-                    })
+                    .flatMap(BodyVariants::limits)
+                    .map(limit -> new ApiLimit(
+                            limit.rule(), limit.within().map(plainest::with), plainest.with(limit.beyond())))
                     .toList();
         }
 
@@ -248,10 +250,6 @@ final class OperationTemplates {
                     .map(type -> parts.shape(type.getValue().getSchema()))
                     .filter(shape -> shape.type().equals("object"))
                     .map(shape -> new BodyVariants(shape, parts));
-        }
-
-        private GeneratedRequest plainest() {
-            return generate(false, ValueStyle.GENERATED);
         }
 
         private GeneratedRequest generate(boolean optional, ValueStyle style) {
