@@ -10,20 +10,24 @@ create or replace function information_schema.chaos_hashes(one jsonb) returns js
 $$;
 
 -- Without a key, a row that has moved cannot be identified, so each of its values must still be somewhere in its column.
--- The table is scanned only if a row has moved.
+-- That search would disturb the measurement in a table above 1 MiB, whose moved rows therefore count as gone.
 create or replace function information_schema.chaos_missing_values(sampled oid, now regclass)
 returns table ("column" text, rows bigint) language plpgsql as $$
 begin
   return query execute format($query$
-    with moved as (
-      select was.key, was.value from information_schema.chaos_rows r, jsonb_each_text(jsonb_strip_nulls(r.hashes)) was
-      where r.relation = $1 and was.key in (select attname from pg_attribute where attrelid = $2)
-        and was.value is distinct from (
-          select information_schema.chaos_hashes(to_jsonb(t.*)) ->> was.key from only %1$s t where t.ctid = (r.key ->> 'ctid')::tid)),
-    found as (
-      select distinct one.key, one.value from only %1$s t, jsonb_each_text(information_schema.chaos_hashes(to_jsonb(t.*))) one
-      where exists (select from moved) and (one.key, one.value) in (table moved))
-    select key, count(*) from moved where (key, value) not in (table found) group by key$query$, now) using sampled, now;
+    with pair as (
+      select r.key place, r.hashes was,
+        (select information_schema.chaos_hashes(to_jsonb(t.*)) from only %1$s t where t.ctid = (r.key ->> 'ctid')::tid) now
+      from information_schema.chaos_rows r where r.relation = $1 offset 0),
+    moved as (
+      select place, key, value from pair, jsonb_each_text(was)
+      where value is not null and now ->> key is distinct from value and key in (select attname from pg_attribute where attrelid = $2)),
+    missing as (
+      select key, value from moved except
+      select one.key, one.value from only %1$s t, jsonb_each_text(information_schema.chaos_hashes(to_jsonb(t.*))) one
+      where $3 and exists (select from moved))
+    select case when $3 then key else '' end, count(distinct place) from moved join missing using (key, value) group by 1$query$,
+    now) using sampled, now, pg_relation_size(now) <= 1024 * 1024;
 end $$;
 
 -- The number of sampled rows in which a column has changed. The empty column stands for rows that are gone.
@@ -71,9 +75,8 @@ begin
     -- At most 1,000 rows, from about 200 pages.
     execute format($query$
       insert into information_schema.chaos_rows
-      select %1$s, %2$L, key, information_schema.chaos_hashes(to_jsonb(one))
-      from (select jsonb_build_object(%3$s) as key, t.*::%2$s as one from only %2$s t tablesample system (%4$s)
-        order by random() limit 1000) sample$query$,
+      select %1$s, %2$L, jsonb_build_object(%3$s), information_schema.chaos_hashes(to_jsonb(t.*))
+      from only %2$s t tablesample system (%4$s) order by random() limit 1000$query$,
       keyed.oid, keyed.oid::regclass, keyed.key, least(100, 20000.0 / keyed.pages));
   end loop;
 end $$;

@@ -283,20 +283,20 @@ class MigrationWatchTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             40    | update events set t = t * 100 where t <= 7                       | events.t 7
-            50000 | update events set t = -1                                         | events.t 1000
+            50000 | update events set t = -1                                         | events 1000
             40    | update events set t = null                                       | events.t 40
             40    | alter table events rename to log; update log set t = 0           | events.t 40
-            40    | select 1                                                         | ``
+            50000 | select 1                                                         | ``
             40    | update events set filled = 1                                     | ``
             40    | update events set key = 'shipped'                                | ``
-            50000 | alter table events alter t type numeric(12, 2)                   | ``
+            40    | alter table events alter t type numeric(12, 2)                   | ``
             40    | alter table events drop t, add id serial primary key             | ``
             """)
     void aChangeOfSeededValuesIsSeenWithoutAPrimaryKey(int rows, String statements, String changed) throws IOException {
         migrate("create table events (t int, filled int, key text)");
         var seed = "insert into events select i, null, 'new' || i from generate_series(1, " + rows + ") i";
         seeded = Optional.of(SeededRows.of(world.testbed(), List.of("aeterna"), clock, () -> migrate(seed)));
-        warmUp = "update events set key = 'paid' where t % 2 = 0";
+        warmUp = rows == 40 ? "update events set key = 'paid' where t % 2 = 0" : "insert into events values (0)";
 
         upgrade(statements);
 
