@@ -1,6 +1,7 @@
 package aeterna.chaos.client;
 
 import java.time.Duration;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** The timeouts that follow from a client's deadline. */
 public final class Timeouts {
@@ -14,15 +15,11 @@ public final class Timeouts {
 
     /** A steady check must not be stricter than the client that it is for. */
     public static Duration question(Duration deadline) {
-        return longer(QUESTION, deadline);
+        return ComparableUtils.max(QUESTION, deadline);
     }
 
     /** Ends before the deadline, so that a request that was never sent is known to have had no effect. */
     public static Duration connect(Duration deadline) {
-        return longer(CONNECT, deadline.minus(CONNECT));
-    }
-
-    public static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
+        return ComparableUtils.max(CONNECT, deadline.minus(CONNECT));
     }
 }

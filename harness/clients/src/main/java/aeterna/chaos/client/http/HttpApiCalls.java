@@ -4,7 +4,6 @@ import aeterna.chaos.client.ApiCalls;
 import aeterna.chaos.client.ApiDescription;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.ExpectedAnswer;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Problem;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** Calls the operations of a document with the headers and the session of an HTTP client. */
 final class HttpApiCalls implements ApiCalls {
@@ -84,7 +84,7 @@ final class HttpApiCalls implements ApiCalls {
             @Override
             public List<OperationResult> again(BooleanSupplier wanted) throws InterruptedException {
                 var document = compare(release.orElse(source), changes);
-                try (var caller = discovery.caller(Timeouts.longer(PATIENCE, client.timeout()))) {
+                try (var caller = discovery.caller(ComparableUtils.max(PATIENCE, client.timeout()))) {
                     calls.addAll(exchanged.changesOfNewRecords(caller, wanted));
                     var results = new ApiPass(calls, changes, client.user(), time).run(caller, wanted);
                     if (writesAsRelease) {

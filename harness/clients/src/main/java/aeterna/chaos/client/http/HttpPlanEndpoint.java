@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** Sends the requests of an {@link HttpPlan}. It neither retries nor follows redirects. */
 public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
@@ -84,7 +85,7 @@ public final class HttpPlanEndpoint implements TemplateEndpoint.Implementation {
         timeout = Timeouts.question(deadline);
         user = users.apply(usual);
         records = plan.read().isPresent()
-                ? Optional.of(new HttpRecords(plan, usual, saved, Timeouts.longer(READ_BACK, deadline), time))
+                ? Optional.of(new HttpRecords(plan, usual, saved, ComparableUtils.max(READ_BACK, deadline), time))
                 : Optional.empty();
         readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions(), time, usual));
         var ignored = plan.read().map(HttpPlan.RecordRead::ignored).orElse(List.of());

@@ -3,12 +3,12 @@ package aeterna.chaos.client.redis;
 import aeterna.chaos.client.CacheEndpoint;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.Timeouts;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /**
  * Starts a new client from the Service about once a second, and fails the requests over new connections while none can start. Those
@@ -92,7 +92,7 @@ public final class ClientStarts {
             Thread.currentThread().interrupt();
             return refusal();
         }
-        return request.apply(Timeouts.longer(POLL, within.minus(time.since(began))));
+        return request.apply(ComparableUtils.max(POLL, within.minus(time.since(began))));
     }
 
     /** Also launches the next start if one is due. */

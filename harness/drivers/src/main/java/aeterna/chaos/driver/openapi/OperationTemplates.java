@@ -194,7 +194,8 @@ final class OperationTemplates {
             var requests = new LinkedHashMap<List<Object>, ApiRequest>();
             for (var optional : List.of(false, true)) {
                 for (var style : EnumSet.range(ValueStyle.GENERATED, ValueStyle.WHOLE_EXAMPLE)) {
-                    var request = generate(optional, style).request();
+                    var request = (optional || style != ValueStyle.GENERATED ? generate(optional, style) : plainest)
+                            .request();
                     requests.putIfAbsent(
                             List.of(request.path(), request.body(), request.form(), request.headers()), request);
                 }

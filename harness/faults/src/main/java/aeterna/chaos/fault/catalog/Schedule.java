@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /**
  * Faults that start at their own times, are removed one by one, and may overlap.
@@ -29,7 +30,7 @@ record Schedule(List<StepSpec> steps, FaultBuilder builder, boolean safetyOnly) 
     public Hold hold() {
         return Hold.holdFor(steps.stream()
                 .map(step -> step.at().plus(step.duration().orElse(Duration.ZERO)))
-                .reduce(Duration.ofSeconds(1), (one, other) -> one.compareTo(other) > 0 ? one : other));
+                .reduce(Duration.ofSeconds(1), ComparableUtils::max));
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.commons.lang3.compare.ComparableUtils;
 
 /** Tests the connections between all pairs of nodes or pods. A refused connection counts as reachable. */
 public record Reachability(Testbed testbed, SortedMap<String, Point> points) {
@@ -105,6 +106,6 @@ public record Reachability(Testbed testbed, SortedMap<String, Point> points) {
                 .map(contacts::get)
                 .filter(contact -> contact != null && contact.answered())
                 .map(Prober.ProbeResult::took)
-                .reduce(Duration.ZERO, (one, other) -> one.compareTo(other) > 0 ? one : other);
+                .reduce(Duration.ZERO, ComparableUtils::max);
     }
 }
