@@ -138,6 +138,17 @@ class UpgradeTrialsTest implements TrialStage {
     }
 
     @Test
+    void aSeedThatWasNotComparedDoesNotPass() {
+        migrations.add(new MigrationEvent.SeedNotCompared(9, "orders"));
+        nextUpgrades.add("0/0");
+
+        var result = run(99);
+
+        assertThat(result.exitCode()).isEqualTo(3);
+        assertThat(result.unproven().toString()).contains("old data in orders could not be compared");
+    }
+
+    @Test
     void aDowntimeThatTheHostMayHaveCausedIsMeasuredAgain() {
         nextUpgrades.addAll(List.of("12/12", "0/0"));
         nextControls.add("0/0");

@@ -184,8 +184,9 @@ public final class UpgradeComparison {
 
     /** Why those attempts cannot prove an upgrade, however many follow; empty if their migrations leave no doubt. */
     public static Optional<String> unprovenMigration(List<History> attempts) {
-        return Stream.concat(lostSeed(attempts).stream(), unseededLocks(attempts).stream())
-                .reduce((loss, lock) -> loss + ". Also, " + lock);
+        return Stream.of(lostSeed(attempts), uncomparedSeed(attempts), unseededLocks(attempts))
+                .flatMap(Optional::stream)
+                .reduce((one, other) -> one + ". Also, " + other);
     }
 
     /** A deletion or a change may be intended, which only the release can say. */
@@ -203,6 +204,18 @@ public final class UpgradeComparison {
         return Optional.of("old data was removed or changed in " + Words.first(NAMED, subjects)
                         + ". If that is intended, list the table under 'changedTables'")
                 .filter(any -> !subjects.isEmpty());
+    }
+
+    private static Optional<String> uncomparedSeed(List<History> attempts) {
+        var tables = proven(attempts)
+                .flatMap(history -> history.all(MigrationEvent.SeedNotCompared.class))
+                .map(MigrationEvent.SeedNotCompared::table)
+                .distinct()
+                .sorted()
+                .toList();
+        return Optional.of("old data in " + Words.first(NAMED, tables)
+                        + " could not be compared. The reason is under 'not tested'")
+                .filter(any -> !tables.isEmpty());
     }
 
     private static Optional<String> unseededLocks(List<History> attempts) {

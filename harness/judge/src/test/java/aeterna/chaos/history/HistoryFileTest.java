@@ -240,6 +240,7 @@ class HistoryFileTest {
                 .add(new MigrationEvent.DataSeeded(1, seconds, Map.of("orders", 1_000L)))
                 .add(new MigrationEvent.RowsLost(11, "orders", 10, true))
                 .add(new MigrationEvent.SampleChanged(11, "orders", "total", 10, true))
+                .add(new MigrationEvent.SeedNotCompared(11, "orders"))
                 .add(new MigrationEvent.TableLocked(
                         12,
                         10,

@@ -73,7 +73,7 @@ public sealed interface MigrationEvent extends Entry {
     /**
      * Sampled rows of the seed have changed in the step that has just ended.
      *
-     * @param column empty if the rows are gone
+     * @param column empty if the rows are gone, or have no primary key
      * @param unproven whether the release does not declare the change
      */
     record SampleChanged(long at, String table, String column, long rows, boolean unproven) implements MigrationEvent {
@@ -82,6 +82,9 @@ public sealed interface MigrationEvent extends Entry {
             return column.isEmpty() ? table : table + "." + column;
         }
     }
+
+    /** The server did not say whether the step changed a seeded table, for which the release declares no change. */
+    record SeedNotCompared(long at, String table) implements MigrationEvent {}
 
     /** The step that a moment belongs to: {@code the upgrade} or {@code the rollback}. */
     static String step(History history, long moment) {

@@ -40,6 +40,7 @@ public final class StoredEntries extends AbstractList<Entry> {
             MigrationEvent.TableLocked.class,
             MigrationEvent.RowsLost.class,
             MigrationEvent.SampleChanged.class,
+            MigrationEvent.SeedNotCompared.class,
             LedgerEvent.ClientNoticed.class,
             LedgerEvent.WritesFound.class,
             RunEvent.ServiceMeasured.class);

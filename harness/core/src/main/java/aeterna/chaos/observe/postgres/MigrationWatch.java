@@ -13,6 +13,7 @@ import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,7 +130,10 @@ public final class MigrationWatch implements Observer {
             @Override
             public void beforeEnd() {
                 each("lost rows", one -> recordLostRows(one, recorder));
-                each("changed rows", one -> recordChangedRows(one, recorder));
+                var unanswered = each("changed rows", one -> recordChangedRows(one, recorder));
+                watched.stream()
+                        .filter(one -> one.sample.isEmpty() || unanswered.contains(one))
+                        .forEach(one -> recordNotCompared(one, recorder));
             }
 
             @Override
@@ -144,14 +148,18 @@ public final class MigrationWatch implements Observer {
         };
     }
 
-    private void each(String what, Consumer<WatchedDatabase> look) {
+    /** Returns the databases that did not answer. */
+    private List<WatchedDatabase> each(String what, Consumer<WatchedDatabase> look) {
+        var unanswered = new ArrayList<WatchedDatabase>();
         for (var one : watched) {
             try {
                 look.accept(one);
             } catch (Database.Unanswered failed) {
                 gap(what, one.database.pod(), failed.getMessage());
+                unanswered.add(one);
             }
         }
+        return unanswered;
     }
 
     private List<String> coverage() {
@@ -197,6 +205,13 @@ public final class MigrationWatch implements Observer {
                                 change.column().name(),
                                 change.rows(),
                                 !lists(changedTables, table)))));
+    }
+
+    private void recordNotCompared(WatchedDatabase one, Recorder recorder) {
+        one.first.tables().stream()
+                .map(TableSizes.TableSize::name)
+                .filter(table -> seededRows(one.database, table).isPresent() && !lists(changedTables, table))
+                .forEach(table -> recorder.record(new MigrationEvent.SeedNotCompared(clock.nanos(), table)));
     }
 
     /** A table that the reference lacks has no rows in production yet. */

@@ -12,7 +12,7 @@ final class RowSample {
     private Map<Column, Long> latest = Map.of();
 
     /** @param name empty for the row as a whole */
-    record Column(long table, String name) {}
+    record Column(long table, boolean keyed, String name) {}
 
     /** A column that has other values in that many more sampled rows. */
     record Change(Column column, long rows) {}
@@ -22,9 +22,12 @@ final class RowSample {
         database.query(Database.script("sample-rows.sql"));
     }
 
-    /** What has changed so far is the application's ordinary work, and says nothing about a release. */
+    /**
+     * What has changed so far is the application's ordinary work, and says nothing about a release. Without a key, a change has no column,
+     * so ignoring it would hide every later change of that table.
+     */
     void ignoreRoutine() {
-        routine = read().keySet();
+        routine = read().keySet().stream().filter(Column::keyed).collect(Collectors.toSet());
     }
 
     /** The changes since the last call. */
@@ -44,6 +47,7 @@ final class RowSample {
                 .collect(Collectors.toMap(
                         row -> new Column(
                                 row.path("relation").asLong(),
+                                row.path("keyed").asBoolean(),
                                 row.path("column").asString()),
                         row -> row.path("rows").asLong()));
     }

@@ -15,6 +15,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.MigrationEvent.DataSeeded;
 import aeterna.chaos.model.MigrationEvent.RowsLost;
 import aeterna.chaos.model.MigrationEvent.SampleChanged;
+import aeterna.chaos.model.MigrationEvent.SeedNotCompared;
 import aeterna.chaos.model.MigrationEvent.TableData;
 import aeterna.chaos.model.MigrationEvent.TableLocked;
 import aeterna.chaos.model.RunEvent.NotTested;
@@ -94,6 +95,7 @@ class MigrationWatchTest {
         changedTables = List.of();
         warmUp = "select count(*) from orders";
         server.sql("shop", "shop", """
+                drop function if exists information_schema.chaos_ddl cascade;
                 drop schema if exists public cascade; create schema public authorization app; set role app;
                 create table buyers (id int primary key);
                 create table orders (id int primary key, total int, buyer int, note varchar(10))""");
@@ -282,25 +284,46 @@ class MigrationWatchTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            40    | update events set t = t * 100 where t <= 7                       | events.t 7
-            50000 | update events set t = -1                                         | events 1000
-            40    | update events set t = null                                       | events.t 40
-            40    | alter table events rename to log; update log set t = 0           | events.t 40
-            50000 | select 1                                                         | ``
-            40    | update events set filled = 1                                     | ``
-            40    | update events set key = 'shipped'                                | ``
-            40    | alter table events alter t type numeric(12, 2)                   | ``
-            40    | alter table events drop t, add id serial primary key             | ``
+            40    | false | update events set t = t * 100 where t <= 7                 | events 7
+            50000 | false | update events set t = -1                                   | events 1000
+            40    | false | update events set t = null                                 | events 40
+            40    | false | alter table events rename to log; update log set t = 0     | events 40
+            40    | false | update events set paid = not paid                          | events 40
+            40    | false | alter table events alter paid type boolean using not paid  | events 40
+            40    | false | update events set filled = 1                               | events 40
+            40    | true  | update events set t = -t where t % 2 = 1                   | events 40
+            50000 | false | select 1                                                   | ``
+            40    | false | alter table events alter filled type int using 1           | ``
+            40    | false | alter table events alter t type numeric(12, 2)             | ``
+            40    | false | alter table events drop t, add id serial primary key       | ``
             """)
-    void aChangeOfSeededValuesIsSeenWithoutAPrimaryKey(int rows, String statements, String changed) throws IOException {
-        migrate("create table events (t int, filled int, key text)");
-        var seed = "insert into events select i, null, 'new' || i from generate_series(1, " + rows + ") i";
+    void withoutAPrimaryKeyEveryRewrittenRowCounts(
+            int rows, boolean updatesRoutinely, String statements, String changed) throws IOException {
+        migrate("create table events (t int, filled int, key text, paid boolean)");
+        var seed = "insert into events select i, null, 'new' || i, i % 2 = 0 from generate_series(1, " + rows + ") i";
         seeded = Optional.of(SeededRows.of(world.testbed(), List.of("aeterna"), clock, () -> migrate(seed)));
-        warmUp = rows == 40 ? "update events set key = 'paid' where t % 2 = 0" : "insert into events values (0)";
+        warmUp = updatesRoutinely ? "update events set key = 'paid' where t % 2 = 0" : "insert into events values (0)";
 
         upgrade(statements);
 
         assertChanged(changed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"buyers, true", "orders, false"})
+    void aSeedThatCannotBeComparedIsRecordedUnlessItMayChange(String declared, boolean recorded) {
+        seeded = Optional.of(
+                SeededRows.of(world.testbed(), List.of("aeterna"), clock, () -> migrate(ROWS.formatted(40))));
+        changedTables = List.of(declared);
+
+        upgrade(world.testbed(), () -> server.sql("shop", "shop", "truncate information_schema.chaos_rows"));
+
+        assertThat(all(SeedNotCompared.class).map(SeedNotCompared::table))
+                .isEqualTo(recorded ? List.of("orders") : List.of());
+        assertThat(all(NotTested.class).map(NotTested::what))
+                .singleElement()
+                .asString()
+                .endsWith("the server has lost the sample");
     }
 
     private void assertChanged(String expected) {
@@ -311,6 +334,7 @@ class MigrationWatchTest {
                                 .toList()))
                 .isEqualTo(expected);
         assertThat(all(SampleChanged.class)).allMatch(SampleChanged::unproven);
+        assertThat(all(SeedNotCompared.class)).isEmpty();
     }
 
     private void assumeCountersCanBeFlushed() {
