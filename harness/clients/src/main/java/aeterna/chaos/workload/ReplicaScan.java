@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.RateLimitedException;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Looks for all stored keys on one pod, and again for the missing ones while they keep arriving. Not thread-safe. */
 final class ReplicaScan {
@@ -41,13 +43,15 @@ final class ReplicaScan {
             unasked.addAll(missing);
             passBegan = clock.nanos();
         }
+        boolean answered;
         do {
-            ask(pod);
-        } while (!unasked.isEmpty() && failures == 0 && clock.nanos() < until);
+            answered = ask(pod);
+        } while (answered && !unasked.isEmpty() && clock.nanos() < until);
         settled = unasked.isEmpty() && !arrivals.lagging(stored, missing, passBegan, clock.nanos());
     }
 
-    private void ask(KeyLookup pod) throws InterruptedException {
+    /** Returns whether any key got an answer. */
+    private boolean ask(KeyLookup pod) throws InterruptedException {
         if (failures++ == 0) {
             failingSince = clock.nanos();
         }
@@ -67,7 +71,13 @@ final class ReplicaScan {
             throw stopped;
         } catch (Exception failed) {
             error = Words.withCause(failed);
+            // The pod is within reach. Giving it up would leave the verdict to a sample, which misses small gaps.
+            if (ExceptionUtils.indexOfType(failed, RateLimitedException.class) >= 0) {
+                failures = 0;
+            }
+            return false;
         }
+        return failures == 0;
     }
 
     boolean settled() {

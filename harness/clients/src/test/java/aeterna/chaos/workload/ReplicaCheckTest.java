@@ -8,6 +8,7 @@ import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.RateLimitedException;
 import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.fakes.FakeTime;
@@ -267,6 +268,20 @@ class ReplicaCheckTest {
         };
 
         assertThat(run(true).reason()).isEqualTo(Reason.REPLICA_INCOMPLETE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90, REPLICA_INCOMPLETE", "9000, UNREADABLE"})
+    void aRateLimitDoesNotLeaveASmallGapToTheSample(int limitedUntil, Reason reason) throws InterruptedException {
+        pods.put("db-2", key -> Math.abs(written.get(key) - 10) > 0.3);
+        direct = pod -> keys -> {
+            if (now() < limitedUntil) {
+                throw new RateLimitedException("HTTP 429");
+            }
+            return lookupOn(pod).find(keys);
+        };
+
+        assertThat(run(true).reason()).isEqualTo(reason);
     }
 
     @Test
