@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
  * @param unread the clients whose writes could not all be read back
  */
 public record Ledger(
-        SortedSet<String> acknowledged,
-        SortedSet<String> unknown,
+        Set<String> acknowledged,
+        Set<String> unknown,
         SortedSet<String> lost,
         SortedSet<String> duplicated,
         SortedSet<String> stale,
@@ -50,8 +51,8 @@ public record Ledger(
 
     /** The ledger of the clients whose names match. */
     public static Ledger of(History history, Predicate<String> clients) {
-        var acknowledged = new TreeSet<String>();
-        var unknown = new TreeSet<String>();
+        var acknowledged = new LinkedHashSet<String>();
+        var unknown = new LinkedHashSet<String>();
         var refused = new HashSet<String>();
         var authors = new HashMap<String, String>();
         writes(history).filter(write -> clients.test(write.client())).forEach(write -> {
