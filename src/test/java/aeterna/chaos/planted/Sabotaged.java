@@ -88,13 +88,14 @@ final class Sabotaged {
         return proxy(type, (self, method, arguments) -> {
             var uncordons = method.getName().equals("cordon") && Boolean.FALSE.equals(arguments[1]);
             var acts = ACTS.get(type).contains(method.getName()) && !uncordons;
-            if (how == How.ELSEWHERE && type != Machines.class && (acts || WAYS_BACK.contains(method.getName()))) {
+            var onNodes = type == Machines.class || method.getName().equals("cutPower");
+            if (how == How.ELSEWHERE && !onNodes && (acts || WAYS_BACK.contains(method.getName()))) {
                 return call(port, method, elsewhere(type, method, arguments));
             }
             if (!acts) {
                 return call(port, method, arguments);
             }
-            if (how != How.NOTHING && type == Machines.class) {
+            if (how != How.NOTHING && onNodes) {
                 var nodes = strings(arguments[0]);
                 return call(port, method, new Object[] {
                     how == How.PARTLY ? nodes.subList(0, nodes.size() - 1) : anotherZone(nodes)
