@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Looks for some of the stored keys over one new connection after another, to reach every replica by chance. Not thread-safe. */
 final class ReplicaSample {
@@ -100,7 +99,7 @@ final class ReplicaSample {
             failing = false;
             return answers;
         } catch (Exception failed) {
-            if (!failing && ExceptionUtils.indexOfType(failed, RateLimitedException.class) < 0) {
+            if (!failing && !RateLimitedException.caused(failed)) {
                 relapses++;
                 failing = true;
             }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** Looks for all stored keys on one pod, and again for the missing ones while they keep arriving. Not thread-safe. */
 final class ReplicaScan {
@@ -72,7 +71,7 @@ final class ReplicaScan {
         } catch (Exception failed) {
             error = Words.withCause(failed);
             // The pod is within reach. Giving it up would leave the verdict to a sample, which misses small gaps.
-            if (ExceptionUtils.indexOfType(failed, RateLimitedException.class) >= 0) {
+            if (RateLimitedException.caused(failed)) {
                 failures = 0;
             }
             return false;

@@ -197,39 +197,34 @@ public final class UpgradeComparison {
                     case MigrationEvent.RowsLost lost when lost.unproven() -> Stream.of(lost.table());
                     case MigrationEvent.SampleChanged changed when changed.unproven() -> Stream.of(changed.subject());
                     default -> Stream.empty();
-                })
-                .distinct()
-                .sorted()
-                .toList();
-        return Optional.of("old data was removed or changed in " + Words.first(NAMED, subjects)
-                        + ". If that is intended, list the table under 'changedTables'")
-                .filter(any -> !subjects.isEmpty());
+                });
+        return named(subjects)
+                .map(names -> "old data was removed or changed in " + names
+                        + ". If that is intended, list the table under 'changedTables'");
     }
 
     private static Optional<String> uncomparedSeed(List<History> attempts) {
         var tables = proven(attempts)
                 .flatMap(history -> history.all(MigrationEvent.SeedNotCompared.class))
-                .map(MigrationEvent.SeedNotCompared::table)
-                .distinct()
-                .sorted()
-                .toList();
-        return Optional.of("old data in " + Words.first(NAMED, tables)
-                        + " could not be compared. The reason is under 'not tested'")
-                .filter(any -> !tables.isEmpty());
+                .map(MigrationEvent.SeedNotCompared::table);
+        return named(tables)
+                .map(names -> "old data in " + names + " could not be compared. The reason is under 'not tested'");
     }
 
     private static Optional<String> unseededLocks(List<History> attempts) {
         var tables = proven(attempts)
                 .flatMap(history -> history.all(MigrationEvent.TableLocked.class))
                 .filter(MigrationEvent.TableLocked::unproven)
-                .map(MigrationEvent.TableLocked::table)
-                .distinct()
-                .sorted()
-                .toList();
-        return Optional.of("a migration blocks the writes to " + Words.first(NAMED, tables)
+                .map(MigrationEvent.TableLocked::table);
+        return named(tables)
+                .map(names -> "a migration blocks the writes to " + names
                         + " for a time that grows with the table, and no seed has rows for it."
-                        + " Load as many rows as production has with 'seed', or list the table under 'smallTables'")
-                .filter(any -> !tables.isEmpty());
+                        + " Load as many rows as production has with 'seed', or list the table under 'smallTables'");
+    }
+
+    private static Optional<String> named(Stream<String> names) {
+        var sorted = names.distinct().sorted().toList();
+        return sorted.isEmpty() ? Optional.empty() : Optional.of(Words.first(NAMED, sorted));
     }
 
     private String excess(Length length) {
