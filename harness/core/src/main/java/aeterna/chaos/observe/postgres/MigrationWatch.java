@@ -13,7 +13,7 @@ import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,10 +130,17 @@ public final class MigrationWatch implements Observer {
             @Override
             public void beforeEnd() {
                 each("lost rows", one -> recordLostRows(one, recorder));
-                var unanswered = each("changed rows", one -> recordChangedRows(one, recorder));
-                watched.stream()
-                        .filter(one -> one.sample.isEmpty() || unanswered.contains(one))
-                        .forEach(one -> recordNotCompared(one, recorder));
+                var compared = new HashSet<SeededRows.TableName>();
+                each(
+                        "changed rows",
+                        one -> one.sample.ifPresent(sample -> {
+                            recordChangedRows(one, sample, recorder);
+                            one.first
+                                    .tables()
+                                    .forEach(table ->
+                                            compared.add(new SeededRows.TableName(one.database.name(), table.name())));
+                        }));
+                recordNotCompared(compared, recorder);
             }
 
             @Override
@@ -148,18 +155,14 @@ public final class MigrationWatch implements Observer {
         };
     }
 
-    /** Returns the databases that did not answer. */
-    private List<WatchedDatabase> each(String what, Consumer<WatchedDatabase> look) {
-        var unanswered = new ArrayList<WatchedDatabase>();
+    private void each(String what, Consumer<WatchedDatabase> look) {
         for (var one : watched) {
             try {
                 look.accept(one);
             } catch (Database.Unanswered failed) {
                 gap(what, one.database.pod(), failed.getMessage());
-                unanswered.add(one);
             }
         }
-        return unanswered;
     }
 
     private List<String> coverage() {
@@ -192,9 +195,8 @@ public final class MigrationWatch implements Observer {
         one.latest = now;
     }
 
-    private void recordChangedRows(WatchedDatabase one, Recorder recorder) {
-        one.sample.stream()
-                .flatMap(RowSample::changes)
+    private void recordChangedRows(WatchedDatabase one, RowSample sample, Recorder recorder) {
+        sample.changes()
                 .forEach(change -> one.first
                         .withId(change.column().table())
                         .map(TableSizes.TableSize::name)
@@ -207,10 +209,13 @@ public final class MigrationWatch implements Observer {
                                 !lists(changedTables, table)))));
     }
 
-    private void recordNotCompared(WatchedDatabase one, Recorder recorder) {
-        one.first.tables().stream()
-                .map(TableSizes.TableSize::name)
-                .filter(table -> seededRows(one.database, table).isPresent() && !lists(changedTables, table))
+    /** Begins with the seed's tables, because their database may never have been watched. */
+    private void recordNotCompared(Set<SeededRows.TableName> compared, Recorder recorder) {
+        seeded.stream()
+                .flatMap(seed -> seed.rows().keySet().stream())
+                .filter(name -> !compared.contains(name))
+                .map(SeededRows.TableName::table)
+                .filter(table -> !lists(changedTables, table))
                 .forEach(table -> recorder.record(new MigrationEvent.SeedNotCompared(clock.nanos(), table)));
     }
 

@@ -264,6 +264,10 @@ class MigrationWatchTest {
             40    | alter table orders rename to sales; update sales set total = 0          | orders.total 40
             40    | delete from orders where id <= 3; insert into orders values (-1), (-2)  | orders 3
             40    | alter table orders alter id type uuid using md5(id::text)::uuid         | orders 40
+            40    | alter table orders rename total to sum; update orders set sum = 0       | orders.total 40
+            40    | alter table orders rename total to "Sum's"                              | ``
+            40    | alter table orders rename total to old; \
+                      alter table orders add total bigint; update orders set total = old    | ``
             40    | update orders set buyer = 1                                             | ``
             40    | update orders set note = 'shipped'                                      | ``
             40    | alter table orders alter total type numeric(12, 2), alter id type text  | ``
@@ -292,6 +296,9 @@ class MigrationWatchTest {
             40    | false | alter table events alter paid type boolean using not paid  | events 40
             40    | false | update events set filled = 1                               | events 40
             40    | true  | update events set t = -t where t % 2 = 1                   | events 40
+            40    | false | alter table events rename t to u; \
+                              alter table events alter u type int using 0              | events 40
+            40    | false | alter table events rename t to u                           | ``
             50000 | false | select 1                                                   | ``
             40    | false | alter table events alter filled type int using 1           | ``
             40    | false | alter table events alter t type numeric(12, 2)             | ``
@@ -324,6 +331,16 @@ class MigrationWatchTest {
                 .singleElement()
                 .asString()
                 .endsWith("the server has lost the sample");
+    }
+
+    @Test
+    void aSeedInADatabaseThatCannotBeWatchedIsNotCompared() {
+        seeded = Optional.of(
+                SeededRows.of(world.testbed(), List.of("aeterna"), clock, () -> migrate(ROWS.formatted(40))));
+
+        upgrade(new ForeignTestbed(world), () -> migrate("update orders set total = 0"));
+
+        assertThat(all(SeedNotCompared.class).map(SeedNotCompared::table)).containsExactly("orders");
     }
 
     private void assertChanged(String expected) {
