@@ -246,12 +246,14 @@ public record ExperimentResult(
         }
         // The runner does not wait for redundancy once the recovery is certainly late.
         var late = deciding.stream().anyMatch(finding -> PromiseIds.covers("recoveryTime", finding.id()));
+        var stuck = deciding.stream().anyMatch(finding -> finding.reason() == Reason.STUCK);
         return history
                 .all(Finding.class)
                 .filter(finding -> history.judged().verdict() == Verdict.BROKEN
                         && finding.verdict() == Verdict.VOID
                         && !finding.excused()
                         && !(late && PromiseIds.covers("redundancyTime", finding.id()))
+                        && !(stuck && finding.reason() == Reason.STUCK)
                         && !deciding.contains(finding))
                 .collect(Collectors.groupingBy(
                         Finding::because,

@@ -285,6 +285,26 @@ class ConsoleResultsTest {
     }
 
     @Test
+    void thePromisesOfAStuckFaultAreNoRemark() {
+        var stuck = new Finding(
+                        "the requested operation completes",
+                        Verdict.BROKEN,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Duration.ZERO,
+                        "no progress for 3 min",
+                        List.of(),
+                        "faultCompletes",
+                        Reason.STUCK)
+                .asStandalone();
+        var notJudged = recovery(0).voidedBy(Reason.STUCK, "the fault did not complete");
+
+        assertThat(ResultText.plain(ExperimentResult.of(history("a", stuck, notJudged))))
+                .contains("progress for 3 min")
+                .doesNotContain("could not verify");
+    }
+
+    @Test
     void aBrokenResultNamesWhatItCouldNotVerifyAndWhatItSaw() {
         var unread = Finding.of(
                 Promises.noAcknowledgedWriteLost(), Verdict.VOID, "the writes of client files could not be read back");
