@@ -283,7 +283,9 @@ public final class CauseRules implements Explainer {
                 story.add(facts.held.end(), "the fault was removed");
             }
         }
-        var onPath = path.isEmpty() && about.isEmpty()
+        // A migration's statements are in the log of the store, and not in that of its sender.
+        var lostInChange = facts.isChange() && facts.history.all(Finding.class).anyMatch(Finding::lostData);
+        var onPath = path.isEmpty() && (about.isEmpty() || lostInChange)
                 ? facts.workloads.stream()
                 : path.stream().flatMap(hop -> hop.behind().stream());
         var involved =

@@ -98,6 +98,17 @@ class MigrationCausesTest {
     }
 
     @Test
+    void aLossShowsTheStatementThatTheStoreLogged() {
+        startWithMigration();
+        scene.workload("db", 1).pod("db-1").logs(4, 4, "migrating the data: drop column item");
+
+        var found = scene.lost(-5, 5);
+
+        assertThat(text(found)).startsWith("migration-loses-data");
+        assertThat(found.logLines()).singleElement().asString().endsWith("drop column item");
+    }
+
+    @Test
     void aStartIsNotBlamedBesideARestartedStore() {
         startWithMigration();
         scene.workload("db", 1).pod("db-1").restarts(4, 1, "Error").is(5, PodStep.READY);
