@@ -5,7 +5,6 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Op;
@@ -41,7 +40,7 @@ public record PodInspection(Testbed testbed, List<String> namespaces, Clock cloc
     /** The same for a finished history, and the state of each container. Files are searched only after a loss of data. */
     public List<Entry> after(History history) {
         var pods = pods();
-        var lostData = history.all(Finding.class).anyMatch(Finding::lostData);
+        var lostData = history.lostData();
         var containers = inspect(pods, lostData ? keyPrefixes(history) : List.of());
         var entries = new ArrayList<Entry>(ports(pods, containers));
         pods.forEach(pod -> named(pod, containers).forEach(entries::add));

@@ -170,6 +170,11 @@ public record History(List<Entry> entries) {
         return isUpgrade() && first(ReleaseEvent.RollbackBegan.class).isEmpty();
     }
 
+    /** Whether a finding says that data was lost. */
+    public boolean lostData() {
+        return all(Finding.class).anyMatch(Finding::lostData);
+    }
+
     /** When the removal of a held fault began; empty for a one-shot fault. */
     public OptionalLong removalBegan() {
         var healed = healedAt();

@@ -284,7 +284,7 @@ public final class CauseRules implements Explainer {
             }
         }
         // A migration's statements are in the log of the store, and not in that of its sender.
-        var lostInChange = facts.isChange() && facts.history.all(Finding.class).anyMatch(Finding::lostData);
+        var lostInChange = facts.isChange() && facts.history.lostData();
         var onPath = path.isEmpty() && (about.isEmpty() || lostInChange)
                 ? facts.workloads.stream()
                 : path.stream().flatMap(hop -> hop.behind().stream());

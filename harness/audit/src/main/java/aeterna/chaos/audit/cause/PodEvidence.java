@@ -1,7 +1,6 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.model.Diagnostic;
-import aeterna.chaos.model.Finding;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -23,7 +22,7 @@ record PodEvidence(Facts facts, List<PodSet> workloads, Spans period) {
 
     /** The most telling new lines. The pods of a workload usually repeat each other. */
     List<String> logLines() {
-        var lostData = facts.history.all(Finding.class).anyMatch(Finding::lostData);
+        var lostData = facts.history.lostData();
         var order = Comparator.comparing((Logged one) -> !precededExit(one))
                 .thenComparing(one ->
                         lostData && !Diagnostic.LogLine.changesData(one.line().text()))
