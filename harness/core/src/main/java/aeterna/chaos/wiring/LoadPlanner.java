@@ -63,8 +63,9 @@ final class LoadPlanner {
     /** Tells later gates what fitted. Only the reference decides that, so a release cannot lower its own load. */
     void ended(Experiment experiment, History attempt, StackVersion deployed) {
         if (deployed == StackVersion.REFERENCE && attempt.injectedAt().isPresent()) {
-            earlierGates.ifPresent(
-                    rates -> rates.keep(attempt.began().setting().scenario(), after(attempt, experiment)));
+            // A wrong guess would cost every second gate an attempt.
+            var percent = after(attempt, SpareCpu.ensuresDoubling(attempt, experiment.faultCpus()));
+            earlierGates.ifPresent(rates -> rates.keep(attempt.began().setting().scenario(), percent));
         }
     }
 
@@ -97,14 +98,14 @@ final class LoadPlanner {
 
     private int firstGuess(Experiment experiment, String scenario, StackVersion version) {
         return last(attempts.apply(version).stream())
-                .map(previous -> after(previous, experiment))
+                .map(previous -> after(previous, SpareCpu.allowsDoubling(previous, experiment.faultCpus())))
                 .or(() -> earlierGates.flatMap(rates -> rates.percent(scenario)))
                 .orElse(ExperimentConditions.FULL_RATE);
     }
 
     /** That attempt's rate, or twice that if it left enough CPU. A brief shortage then does not last. */
-    private static int after(History previous, Experiment next) {
-        var percent = previous.fittedPercent() * (SpareCpu.allowsDoubling(previous, next.faultCpus()) ? 2 : 1);
+    private static int after(History previous, boolean leftEnough) {
+        var percent = previous.fittedPercent() * (leftEnough ? 2 : 1);
         return Math.min(ExperimentConditions.FULL_RATE, percent);
     }
 

@@ -64,6 +64,7 @@ class LoadFittingTest {
     private long busyUntil;
     private double burst;
     private double others;
+    private double base = 0.5;
 
     @BeforeEach
     void assemble() {
@@ -109,7 +110,7 @@ class LoadFittingTest {
     private Result run(double cpus, UnaryOperator<Experiment> change) {
         rig.observers.add(recorder -> rig.time.every(ofSeconds(1), ofSeconds(1), () -> {
             var clients = cpus + (rig.time.nanos() / ofSeconds(1).toNanos() % 3 == 0 ? burst : 0);
-            var demand = (rig.time.nanos() < busyUntil ? 2 : 0.5) + clients * running / 100 + others;
+            var demand = (rig.time.nanos() < busyUntil ? 2 : base) + clients * running / 100 + others;
             var users = Optional.of(new RunEvent.CpuUsers(clients * running / 100, 0.3, 0, others))
                     .filter(any -> others > 0);
             recorder.record(new RunEvent.CpuWaited(
@@ -147,6 +148,19 @@ class LoadFittingTest {
         run(0.9, experiment -> experiment);
 
         assertThat(rates()).isEqualTo(rates);
+    }
+
+    @Test
+    void aRateIsKeptIfThePodsWouldUseUpWhatItLeft() {
+        nextGate(2);
+        others = 0.01;
+        base = 0.3;
+        earlierGates.orElseThrow().keep(SCENARIO, 50);
+        var attempt = run(0.8, experiment -> experiment).history();
+
+        planner().ended(rig.experiment().inject(rig.fault), attempt, StackVersion.REFERENCE);
+
+        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).contains(50);
     }
 
     @Test

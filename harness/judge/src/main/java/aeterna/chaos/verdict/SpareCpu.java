@@ -99,6 +99,14 @@ public final class SpareCpu {
                 || median(loads, SpareCpu::idle) >= wanted(faultCpus, 2 * attempt.fittedPercent()) + DOUBLING;
     }
 
+    /** Whether the same experiment would have enough CPU at twice the rates, even if its pods and the harness needed twice as much. */
+    public static boolean ensuresDoubling(History attempt, double faultCpus) {
+        var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
+        ToDoubleFunction<RunEvent.HostLoad> left = load -> idle(load)
+                - load.users().map(users -> users.pods() + users.harness()).orElse(DOUBLING);
+        return loads.size() < LEAST_SAMPLES || median(loads, left) >= wanted(faultCpus, 2 * attempt.fittedPercent());
+    }
+
     private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {
         return history.all(RunEvent.CpuWaited.class)
                 .filter(sample -> sample.at() > moment - RECENT.toNanos() && sample.at() <= moment)
