@@ -25,6 +25,7 @@ import aeterna.chaos.session.parts.RunConditions;
 import aeterna.chaos.session.testbed.CreatedResources;
 import aeterna.chaos.session.testbed.ExistingClusterRun;
 import aeterna.chaos.session.testbed.HandDeployed;
+import aeterna.chaos.session.testbed.HeadStart;
 import aeterna.chaos.session.testbed.OtherStacks;
 import aeterna.chaos.session.testbed.PreparationTimes;
 import aeterna.chaos.session.testbed.TestbedRepair;
@@ -70,7 +71,8 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     private CreatedResources created;
     private Map<String, Image> images;
-    private Provider.Reservation reservation;
+    private volatile Provider.Reservation reservation;
+    private Optional<HeadStart> headStart = Optional.empty();
     private Testbed testbed;
     private SpeedReport host;
     private Optional<ExistingClusterRun> begun = Optional.empty();
@@ -108,8 +110,32 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** @param clearing removes stacks from the testbed before this looks at what is deployed there */
     Testbed up(boolean withStack, Consumer<Testbed> clearing) {
-        request = provider.inherit(request);
-        created = CreatedResources.look(provider, request.name(), wanted.keep());
+        var early = headStart.flatMap(HeadStart::await);
+        headStart = Optional.empty();
+        testbed = early.orElseGet(() -> findOrCreate(withStack));
+        testbed.allowEgress(egress);
+        var journal = harness.journal(clock, Watcher.none());
+        harness.leftovers(journal).undo(testbed, tell);
+        clearing.accept(testbed);
+        keepDeployed();
+        if (!testbed.disposable()) {
+            begun = Optional.of(ExistingClusterRun.begin(journal, testbed));
+            tell.accept(ExistingClusterRun.HOW_TO_END);
+        } else if (!withStack) {
+            // Anything may be deployed on a bare cluster.
+            ensureOn(testbed, AddOn.ALL, () -> {});
+        } else if (!created.testbedIsOurs() || early.isPresent()) {
+            checkRoomOnReuse();
+            var own = Stream.concat(Stream.of(plan.namespace()), plan.otherNamespaces().stream())
+                    .toList();
+            OtherStacks.awaitDeletion(testbed.cluster(), own);
+            OtherStacks.notice(testbed.cluster(), own).ifPresent(tell);
+        }
+        return testbed;
+    }
+
+    private Testbed findOrCreate(boolean withStack) {
+        lookForTestbed();
         if (created.testbedIsOurs()) {
             harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
         }
@@ -131,26 +157,32 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             warnOfShortage(harness.footprint(request, withStack ? imagesInPods() : List.of(), false));
         }
         reservation = provider.reserve(request.name());
-        testbed = provider.up(request, progress, this::requireReplaceable);
-        testbed.allowEgress(egress);
-        var journal = harness.journal(clock, Watcher.none());
-        harness.leftovers(journal).undo(testbed, tell);
-        clearing.accept(testbed);
-        keepDeployed();
-        if (!testbed.disposable()) {
-            begun = Optional.of(ExistingClusterRun.begin(journal, testbed));
-            tell.accept(ExistingClusterRun.HOW_TO_END);
-        } else if (!withStack) {
-            // Anything may be deployed on a bare cluster.
-            ensureOn(testbed, AddOn.ALL, () -> {});
-        } else if (!created.testbedIsOurs()) {
-            checkRoomOnReuse();
-            var own = Stream.concat(Stream.of(plan.namespace()), plan.otherNamespaces().stream())
-                    .toList();
-            OtherStacks.awaitDeletion(testbed.cluster(), own);
-            OtherStacks.notice(testbed.cluster(), own).ifPresent(tell);
+        return provider.up(request, progress, this::requireReplaceable);
+    }
+
+    private void lookForTestbed() {
+        request = provider.inherit(request);
+        created = CreatedResources.look(provider, request.name(), wanted.keep());
+    }
+
+    /** Lets a missing testbed start while the stack file's images are built. It is removed again unless {@link #up} follows. */
+    public void startDuringBuilds() {
+        if (wanted.builds().isEmpty()) {
+            return;
         }
-        return testbed;
+        lookForTestbed();
+        if (!created.testbedIsOurs()) {
+            return;
+        }
+        host();
+        var release = wanted;
+        var addOns = plan.addOns(release.profile());
+        headStart = Optional.of(new HeadStart(clock, () -> {
+            harness.requireRoom(request, Optional.of(release), Optional.of(progress));
+            harness.testbeds().ensureImagesAfter(() -> {}, request.provider(), addOns, progress);
+            reservation = provider.reserve(request.name());
+            return provider.up(request, progress, this::requireReplaceable);
+        }));
     }
 
     private void requireReplaceable(String why) {
@@ -449,6 +481,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     public void close() {
         try {
             secrets.close();
+            headStart.flatMap(HeadStart::abandon).ifPresent(unused -> {
+                unused.close();
+                provider.down(request.name());
+            });
             if (testbed != null) {
                 testbed.close();
             }

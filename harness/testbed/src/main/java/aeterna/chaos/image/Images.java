@@ -133,7 +133,7 @@ public final class Images {
      * @return each name's image, in the order of the names
      * @throws Problem when a registry answers and a pull from it fails three times
      */
-    public Map<String, Image> ensure(Collection<String> names, Progress progress) {
+    public synchronized Map<String, Image> ensure(Collection<String> names, Progress progress) {
         var missing = missingAfterPull(names, progress);
         if (!missing.isEmpty()) {
             var together = new ArrayList<>(missingAfterPull(upcoming, progress));
@@ -152,7 +152,7 @@ public final class Images {
     }
 
     /** Runs work whose builds also include the named images, because a larger build overlaps more downloads with compilation. */
-    public void buildingAlso(List<String> names, Runnable work) {
+    public synchronized void buildingAlso(List<String> names, Runnable work) {
         upcoming = names;
         try {
             work.run();
