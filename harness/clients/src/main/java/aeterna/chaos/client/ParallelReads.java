@@ -18,6 +18,9 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class ParallelReads {
     public static final int DEFAULT_CONCURRENCY = 32;
 
+    /** With fewer requests in flight, a fast server and the harness mostly wait for each other. */
+    private static final int FIRST_CONCURRENCY = 4;
+
     /**
      * When no answer arrives for a while, one more request is put in flight, so that the limit is reached after this much silence in all.
      * A slow server is then kept busy. A shorter time would flood one that is merely short of CPU, and can exhaust its connection pool.
@@ -83,6 +86,9 @@ public final class ParallelReads {
         var silence = Math.min(LONGEST_SILENCE.toMillis(), RAMP.toMillis() / concurrency);
         try {
             var workers = 0;
+            for (; workers < Math.min(FIRST_CONCURRENCY, concurrency) - 1; workers++) {
+                threads.execute(worker);
+            }
             do {
                 if (!answered.getAndSet(false) && workers < concurrency) {
                     threads.execute(worker);

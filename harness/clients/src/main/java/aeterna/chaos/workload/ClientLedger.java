@@ -30,6 +30,7 @@ final class ClientLedger implements AutoCloseable {
     private final Map<String, Found> places = new LinkedHashMap<>();
     private final Arrivals arrivals = new Arrivals();
     private boolean lagging;
+    private boolean shortened;
     private volatile boolean settled;
 
     ClientLedger(Client client, Reader reader, String prefix, Clock clock, Recorder recorder) {
@@ -52,6 +53,11 @@ final class ClientLedger implements AutoCloseable {
     /** Adds a key that must not be stored. A lagging store may show it as late as the acknowledged ones. */
     synchronized void refused(String key) {
         refused.add(key);
+    }
+
+    /** As {@link Workload.Running#shortenReadBack}. */
+    synchronized void shorten() {
+        shortened = true;
     }
 
     /**
@@ -110,7 +116,7 @@ final class ClientLedger implements AutoCloseable {
         awaited.removeIf(key -> client.expired(acknowledged.get(key), now));
         lagging = arrivals.lagging(acknowledged, awaited, began, now);
         settled = !lagging;
-        if (settled) {
+        if (settled && !(shortened && missedOnce.isEmpty())) {
             var stored = presumedStored();
             // Each replica would be awaited in vain for the keys that expire while it is read.
             stored.values().removeIf(at -> client.expired(at, now + LedgerReader.LAG.toNanos()));

@@ -200,6 +200,11 @@ public final class OpenLoop implements Workload {
         }
 
         @Override
+        public void shortenReadBack() {
+            ledger.shorten();
+        }
+
+        @Override
         public boolean mayFindMore() {
             return ledger.unfinished();
         }

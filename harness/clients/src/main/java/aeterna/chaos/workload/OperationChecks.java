@@ -12,6 +12,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +29,8 @@ import java.util.function.Supplier;
  */
 record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> release, boolean checksData)
         implements Workload {
+    /** The first look only saves time, so it leaves the rest of a large document to the full pass. */
+    private static final Duration FIRST_LOOK = Duration.ofSeconds(3);
 
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
@@ -75,6 +78,12 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
                 requests.incrementAndGet();
                 return !closed;
             }));
+        }
+
+        @Override
+        public synchronized boolean suspectsDefect() throws InterruptedException {
+            var began = time.nanos();
+            return calls.anyReadFails(() -> !closed && time.since(began).compareTo(FIRST_LOOK) < 0);
         }
 
         @Override

@@ -2,10 +2,12 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -188,6 +190,33 @@ public final class RunLedger {
                         time,
                         recorder))
                 .toList());
+    }
+
+    /** Whether one read finds a few of the keys from before that moment intact, while the clients keep running. */
+    public boolean holdsSampleFromBefore(long moment, Clock clock) throws Exception {
+        for (var sample : samplesFromBefore(moment, clock.nanos()).entrySet()) {
+            if (!sample.getValue().isEmpty() && !sample.getKey().holds(sample.getValue())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private synchronized Map<WrittenData, List<LedgerKey>> samplesFromBefore(long moment, long now) {
+        var samples = new LinkedHashMap<WrittenData, List<LedgerKey>>();
+        for (var client : clients) {
+            var data = client.data();
+            var own = data.soFar().stream()
+                    .filter(key -> key.acknowledged() < moment)
+                    .toList();
+            var sample = archives.get(data.client()).inReadingOrder(own).next();
+            samples.put(
+                    data,
+                    sample.stream()
+                            .filter(key -> !data.expired(key.acknowledged(), now))
+                            .toList());
+        }
+        return samples;
     }
 
     /** The checks of old keys that never got their turn, because the read-back of the experiment's own keys did not finish. */

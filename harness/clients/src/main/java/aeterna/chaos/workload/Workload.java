@@ -82,6 +82,16 @@ public interface Workload {
         @API(status = INTERNAL)
         default void endBaseline() {}
 
+        /** The verdict no longer depends on the read-back, so it reads single replicas only if it has missed a key. */
+        @API(status = INTERNAL)
+        default void shortenReadBack() {}
+
+        /** Whether a few reads suggest that {@link #beforeRemoval} would find a defect. They are not recorded. */
+        @API(status = INTERNAL)
+        default boolean suspectsDefect() throws InterruptedException {
+            return false;
+        }
+
         /** Lets a check judge the release, which is about to be rolled back. Returns when it has its result. */
         @API(status = INTERNAL)
         default void checkRelease() throws InterruptedException {}

@@ -76,6 +76,11 @@ final class WriterWithOldKeys implements Workload.Running {
     }
 
     @Override
+    public void shortenReadBack() {
+        part.shortenReadBack();
+    }
+
+    @Override
     public void stop() {
         part.stop();
     }

@@ -52,6 +52,8 @@ class ReplicaCheckTest {
     private Function<String, KeyLookup> direct = this::lookupOn;
     private Optional<Duration> expiry = Optional.empty();
     private Duration timeout = Duration.ofMinutes(5);
+    private boolean shortened;
+    private Predicate<String> inFullRead = key -> true;
 
     private double now() {
         return time.since(start).toMillis() / 1000.0;
@@ -81,6 +83,7 @@ class ReplicaCheckTest {
         public Map<String, Integer> storedKeys(String prefix) {
             return written.keySet().stream()
                     .filter(key -> key.startsWith(prefix))
+                    .filter(inFullRead)
                     .collect(Collectors.toMap(key -> key, key -> 1));
         }
 
@@ -133,6 +136,9 @@ class ReplicaCheckTest {
                 .start(time, entries::add)) {
             time.pass(ofSeconds(60));
             running.stop();
+            if (shortened) {
+                running.parts().forEach(Workload.Running::shortenReadBack);
+            }
             try (var reader = LedgerReader.start(running, time, entries::add, timeout)) {
                 time.until(timeout, ofMillis(100), reader::done);
             }
@@ -145,6 +151,16 @@ class ReplicaCheckTest {
     void completeReplicasAreHeldWithoutWaiting(boolean named) throws InterruptedException {
         assertThat(run(named).verdict()).isEqualTo(Verdict.HELD);
         assertThat(now()).isLessThan(62);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aShortenedReadBackReadsThePodsOnlyIfItMissedAKey(boolean missed) throws InterruptedException {
+        shortened = true;
+        pods.put("db-2", key -> written.get(key) > 10);
+        inFullRead = key -> !missed || now() > 61 || written.get(key) > 10;
+
+        assertThat(run(true).reason() == Reason.REPLICA_INCOMPLETE).isEqualTo(missed);
     }
 
     @Test

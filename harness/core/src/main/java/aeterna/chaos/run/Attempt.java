@@ -370,7 +370,9 @@ final class Attempt {
             return;
         }
         var stayed = new boolean[] {true};
+        var firstLook = new FirstLook(experiment, course, clients, time, landedAt);
         Timekeeper.WaitedFor<Boolean, InconclusiveException> heldLongEnough = () -> {
+            firstLook.takeIfDue();
             var longEnough = time.since(landedAt).compareTo(hold.minimum()) >= 0;
             var enough = longEnough
                     && switch (hold.kind()) {
@@ -478,6 +480,9 @@ final class Attempt {
         course.beforeEnd();
         steadiness.end();
         clients.stop();
+        if (abandoned() || beginsAgainAtLowerRate()) {
+            clients.shortenReadBack();
+        }
         if (abandoned()) {
             if (early.onlyOperationsFailed()) {
                 // The writes were read back moments ago, and reading them on every replica cannot change the result.
@@ -490,6 +495,10 @@ final class Attempt {
         // If the clients get no responses, the read-back needs a repair first.
         var patient = (!steps.isVoid() || awaitsStack()) && (answered || cameBack() || repairForReadBack());
         clients.readBack(patient ? experiment.timeout() : AttemptRecorder.CLEANUP_TIMEOUT, answered);
+    }
+
+    private boolean beginsAgainAtLowerRate() {
+        return recorder.history().metShortageWith(RunEvent.ShortageResponse.LOWER);
     }
 
     private boolean cameBack() {

@@ -21,6 +21,7 @@ import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.apache.commons.lang3.compare.ComparableUtils;
@@ -177,6 +178,27 @@ final class RunningClients {
         if (answered) {
             read(ledger.waitingChecks(), AttemptRecorder.CLEANUP_TIMEOUT);
         }
+    }
+
+    /** As {@link Workload.Running#shortenReadBack}. */
+    void shortenReadBack() {
+        if (workload != null) {
+            workload.parts().forEach(Workload.Running::shortenReadBack);
+        }
+    }
+
+    /** Whether a few reads, which are not recorded, miss old data or meet a failing operation. */
+    boolean suspectDefect() throws InterruptedException {
+        var fault = notes.history().injectedAt().orElseThrow();
+        Callable<Boolean> look = () -> {
+            for (var part : workload.parts()) {
+                if (part.suspectsDefect()) {
+                    return true;
+                }
+            }
+            return !ledger.holdsSampleFromBefore(fault, time);
+        };
+        return notes.attempt("first look", AttemptRecorder.LOOK, look).orElse(false);
     }
 
     /** Reads the ledger while a change is in place: a release that cannot find the data would pass once it is rolled back. */

@@ -84,10 +84,11 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         }
     }
 
+    /** A release is examined again if an early pass has not failed it. */
     private static Optional<OperationsCalled> pass(History history, ClientOrigin origin, CallPass pass) {
         return history.all(OperationsCalled.class)
                 .filter(called -> called.origin().equals(origin) && called.pass() == pass)
-                .findFirst();
+                .reduce((_, later) -> later);
     }
 
     private static boolean worked(OperationsCalled called, OperationResult request) {

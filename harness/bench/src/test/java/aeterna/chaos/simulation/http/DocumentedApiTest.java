@@ -108,10 +108,14 @@ class DocumentedApiTest {
     }
 
     private Experiment experiment() {
+        return experiment(Duration.ofSeconds(10));
+    }
+
+    private Experiment experiment(Duration limit) {
         return Experiment.that("the shop serves")
                 .steadyWhen(rig.check("ready"))
                 .under(file.work(spec()).through(endpoint, spec().api(), release))
-                .promise(Promises.servedAgainWithin(Duration.ofSeconds(10)));
+                .promise(Promises.servedAgainWithin(limit));
     }
 
     private History run(Experiment experiment) {
@@ -238,6 +242,37 @@ class DocumentedApiTest {
                 .containsExactly(broken);
         assertThat(history.all(OperationsCalled.class)).hasSize(2);
         assertThat(Ledger.found(history) > 0).isEqualTo(losesData);
+    }
+
+    /** The observation takes 50 s. A request that changes data is sent only after it. */
+    @ParameterizedTest
+    @CsvSource({"GET /report, 10, 16", "data, 15, 21", "DELETE /products/*, 50, 70"})
+    void aReleaseFailsBeforeItsObservationEndsIfReadsShowItsDefect(String defect, long least, long most) {
+        var history = upgrade(
+                defect.equals("data")
+                        ? () -> shop.orders.keySet().removeIf(id -> id % 2 == 0)
+                        : () -> shop.fail(defect, 500, ""));
+
+        var took =
+                history.began(Phase.HEAL).orElseThrow() - history.injectedAt().orElseThrow();
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(history.all(Finding.class)).noneMatch(finding -> finding.verdict() == Verdict.VOID);
+        assertThat(Duration.ofNanos(took).toSeconds()).isBetween(least, most);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 0, 9, HELD", "30, 0, 28, HELD", "10, 0, 600, BROKEN", "10, 20, 600, BROKEN"})
+    void anEarlyExaminationAllowsThePromisedTimeAndHidesNoLaterFailure(int limit, int from, int to, Verdict verdict) {
+        Runnable deploy = () -> {
+            var now = rig.time.nanos();
+            rig.time.at(now + Duration.ofSeconds(from).toNanos(), () -> shop.fail("GET /report", 503, ""));
+            rig.time.at(now + Duration.ofSeconds(to).toNanos(), shop.defects::clear);
+        };
+
+        var history =
+                run(experiment(Duration.ofSeconds(limit)).inject(release(deploy).untilServed()));
+
+        assertThat(history.judged().verdict()).isEqualTo(verdict);
     }
 
     @Test

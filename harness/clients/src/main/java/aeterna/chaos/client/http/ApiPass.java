@@ -50,6 +50,14 @@ final class ApiPass {
         return calls.stream().map(this::result).toList();
     }
 
+    /** Sends each request once, and says whether one has failed as only a defect makes it. */
+    boolean failsOnce(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
+        round(caller, wanted);
+        return tries.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(result -> result.outcome().isDefect());
+    }
+
     private boolean open(ApiCall call) {
         return changes.objection(call).isEmpty()
                 && tries.get(call).stream().noneMatch(result -> result.outcome() == CallOutcome.WORKED);

@@ -96,6 +96,15 @@ final class HttpApiCalls implements ApiCalls {
             }
 
             @Override
+            public boolean anyReadFails(BooleanSupplier wanted) throws InterruptedException {
+                var _ = compare(release.orElse(source), changes);
+                var reads = calls.stream().filter(call -> call.operation.safe()).toList();
+                try (var caller = discovery.caller(client.timeout())) {
+                    return new ApiPass(reads, changes, client.user(), time).failsOnce(caller, wanted);
+                }
+            }
+
+            @Override
             public List<String> dropped() {
                 return changes.dropped();
             }
