@@ -86,15 +86,15 @@ public final class ParallelReads {
         var silence = Math.min(LONGEST_SILENCE.toMillis(), RAMP.toMillis() / concurrency);
         try {
             var workers = 0;
-            for (; workers < Math.min(FIRST_CONCURRENCY, concurrency) - 1; workers++) {
+            for (; workers < Math.min(FIRST_CONCURRENCY, concurrency); workers++) {
                 threads.execute(worker);
             }
-            do {
+            while (!finished.tryAcquire(silence, TimeUnit.MILLISECONDS)) {
                 if (!answered.getAndSet(false) && workers < concurrency) {
                     threads.execute(worker);
                     workers++;
                 }
-            } while (!finished.tryAcquire(silence, TimeUnit.MILLISECONDS));
+            }
             finished.acquire(workers - 1);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

@@ -225,7 +225,6 @@ public record ReferenceStack(
 
     /** Pulls or builds the images of both versions, and says in what they differ. */
     public VersionDifference resolve(TestbedSetup setup, Progress progress, Console console) {
-        setup.startDuringBuilds();
         setup.times().begin(Activity.IMAGES);
         var release = setup.selected().forUpgrade(progress);
         var reference = resolve(release, progress);

@@ -480,7 +480,7 @@ final class Attempt {
         course.beforeEnd();
         steadiness.end();
         clients.stop();
-        if (abandoned() || beginsAgainAtLowerRate()) {
+        if (isDecided()) {
             clients.shortenReadBack();
         }
         if (abandoned()) {
@@ -497,8 +497,10 @@ final class Attempt {
         clients.readBack(patient ? experiment.timeout() : AttemptRecorder.CLEANUP_TIMEOUT, answered);
     }
 
-    private boolean beginsAgainAtLowerRate() {
-        return recorder.history().metShortageWith(RunEvent.ShortageResponse.LOWER);
+    /** Whether the attempt fails the run, or is repeated at a lower rate. An expectation of BROKEN still needs every other promise. */
+    private boolean isDecided() {
+        return (abandoned() && !runContext.setting().expected().metBy(Verdict.BROKEN))
+                || recorder.history().metShortageWith(RunEvent.ShortageResponse.LOWER);
     }
 
     private boolean cameBack() {

@@ -153,6 +153,9 @@ public final class Session {
                         other -> request.unpaired(plan(), other)));
         ifFailed.accept(() -> reference.ifPresent(ReferenceStack::close));
         record.resume(reference.map(ReferenceStack::identity));
+        if (reference.isPresent() && !trials.dryRun()) {
+            setup.startDuringBuilds();
+        }
         var difference = reference.map(source -> source.resolve(setup, progress, console));
         versions = new StackVersions(
                 tested,
