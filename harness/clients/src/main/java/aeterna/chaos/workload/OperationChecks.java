@@ -29,8 +29,8 @@ import java.util.function.Supplier;
  */
 record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> release, boolean checksData)
         implements Workload {
-    /** The first look only saves time, so it leaves the rest of a large document to the full pass. */
-    private static final Duration FIRST_LOOK = Duration.ofSeconds(3);
+    /** A spot check leaves the rest of a large document to the full pass, so that it stays small beside the load. */
+    private static final Duration SPOT_CHECK = Duration.ofSeconds(3);
 
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
@@ -83,7 +83,7 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
         @Override
         public synchronized boolean suspectsDefect() throws InterruptedException {
             var began = time.nanos();
-            return calls.anyReadFails(() -> !closed && time.since(began).compareTo(FIRST_LOOK) < 0);
+            return calls.anyReadFails(() -> !closed && time.since(began).compareTo(SPOT_CHECK) < 0);
         }
 
         @Override

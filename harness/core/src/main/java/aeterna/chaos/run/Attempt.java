@@ -370,9 +370,9 @@ final class Attempt {
             return;
         }
         var stayed = new boolean[] {true};
-        var firstLook = new FirstLook(experiment, course, clients, time, landedAt);
+        var spotChecks = new SpotChecks(experiment, course, clients, time, landedAt);
         Timekeeper.WaitedFor<Boolean, InconclusiveException> heldLongEnough = () -> {
-            firstLook.takeIfDue();
+            spotChecks.checkIfDue();
             var longEnough = time.since(landedAt).compareTo(hold.minimum()) >= 0;
             var enough = longEnough
                     && switch (hold.kind()) {

@@ -198,7 +198,7 @@ final class RunningClients {
             }
             return !ledger.holdsSampleFromBefore(fault, time);
         };
-        return notes.attempt("first look", AttemptRecorder.LOOK, look).orElse(false);
+        return notes.attempt("spot check", AttemptRecorder.LOOK, look).orElse(false);
     }
 
     /** Reads the ledger while a change is in place: a release that cannot find the data would pass once it is rolled back. */

@@ -84,11 +84,15 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         }
     }
 
-    /** A release is examined again if an early pass has not failed it. */
+    /** A release may be examined several times. The first pass with a defect counts, and otherwise the last. */
     private static Optional<OperationsCalled> pass(History history, ClientOrigin origin, CallPass pass) {
         return history.all(OperationsCalled.class)
                 .filter(called -> called.origin().equals(origin) && called.pass() == pass)
-                .reduce((_, later) -> later);
+                .reduce((earlier, later) -> hasDefect(earlier) ? earlier : later);
+    }
+
+    private static boolean hasDefect(OperationsCalled called) {
+        return called.results().stream().anyMatch(result -> result.outcome().isDefect());
     }
 
     private static boolean worked(OperationsCalled called, OperationResult request) {

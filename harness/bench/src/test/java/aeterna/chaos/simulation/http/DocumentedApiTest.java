@@ -261,7 +261,17 @@ class DocumentedApiTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 0, 9, HELD", "30, 0, 28, HELD", "10, 0, 600, BROKEN", "10, 20, 600, BROKEN"})
+    @CsvSource({
+        "10, 0, 9, HELD",
+        "10, 15, 24, HELD",
+        "30, 0, 28, HELD",
+        "30, 12, 40, HELD",
+        "10, 0, 600, BROKEN",
+        "10, 20, 600, BROKEN",
+        "10, 15, 45, BROKEN",
+        "10, 21, 37, BROKEN",
+        "30, 7, 45, BROKEN"
+    })
     void anEarlyExaminationAllowsThePromisedTimeAndHidesNoLaterFailure(int limit, int from, int to, Verdict verdict) {
         Runnable deploy = () -> {
             var now = rig.time.nanos();
