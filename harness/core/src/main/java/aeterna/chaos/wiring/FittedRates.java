@@ -12,18 +12,25 @@ import java.util.function.Consumer;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * The request rates that fitted a reference in earlier gates, so that the next gate need not begin again at a lower one. Each experiment
- * that needs less than the full rates has one file for each size of host.
+ * The request rates at which a gate begins, so that it need not begin again at a lower one: those that fitted the reference in earlier
+ * gates, or a guess from the host. Each experiment has one file for each size of host.
  *
  * @param warn hears that a rate could not be stored
  */
 record FittedRates(Path folder, HostSpeed host, Consumer<String> warn) {
-    /** Empty for the full rates. A file that is missing or damaged costs only an attempt. */
-    Optional<Integer> percent(String experiment) {
+    /** The full rates need one idle CPU beside the nodes' daemons, the stack and the harness, which often use more than one. */
+    private static final int CPUS_FOR_FULL_RATES = 3;
+
+    int percent(String experiment) {
+        return fitted(experiment).orElse(ExperimentConditions.FULL_RATE / (freeCpus() < CPUS_FOR_FULL_RATES ? 2 : 1));
+    }
+
+    /** A file that is missing or damaged costs only an attempt. */
+    private Optional<Integer> fitted(String experiment) {
         try {
             return Optional.of(Integer.parseInt(Files.readString(file(experiment))))
                     .filter(percent -> percent >= ExperimentConditions.LOWEST_FITTED_RATE
-                            && percent < ExperimentConditions.FULL_RATE);
+                            && percent <= ExperimentConditions.FULL_RATE);
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();
         }
@@ -31,12 +38,8 @@ record FittedRates(Path folder, HostSpeed host, Consumer<String> warn) {
 
     void keep(String experiment, int percent) {
         try {
-            if (percent < ExperimentConditions.FULL_RATE) {
-                Files.createDirectories(folder);
-                Files.writeString(file(experiment), Integer.toString(percent));
-            } else {
-                Files.deleteIfExists(file(experiment));
-            }
+            Files.createDirectories(folder);
+            Files.writeString(file(experiment), Integer.toString(percent));
         } catch (IOException unwritable) {
             warn.accept("the request rate is not cached: " + Words.of(unwritable));
         }
@@ -44,7 +47,11 @@ record FittedRates(Path folder, HostSpeed host, Consumer<String> warn) {
 
     /** What fitted beside other programs must not lower the load on a quiet host. */
     private Path file(String experiment) {
-        var key = List.of(experiment, host.cpus(), host.freeCpus().map(Math::round));
+        var key = List.of(experiment, host.cpus(), freeCpus());
         return folder.resolve(DigestUtils.sha256Hex(key.toString()));
+    }
+
+    private long freeCpus() {
+        return Math.round(host.freeCpus().orElse((double) host.cpus()));
     }
 }

@@ -48,7 +48,7 @@ final class LoadPlanner {
                     .map(reference -> level(setting, reference.fittedPercent(), ShortageResponse.PROCEED))
                     .orElseGet(() -> level(
                             setting,
-                            ExperimentConditions.FULL_RATE,
+                            firstRate(scenario),
                             waited ? ShortageResponse.PROCEED : ShortageResponse.AWAIT_REFERENCE));
         }
         int percent = last(attemptsAt(scenario, version))
@@ -99,8 +99,11 @@ final class LoadPlanner {
     private int firstGuess(Experiment experiment, String scenario, StackVersion version) {
         return last(attempts.apply(version).stream())
                 .map(previous -> after(previous, SpareCpu.allowsDoubling(previous, experiment.faultCpus())))
-                .or(() -> earlierGates.flatMap(rates -> rates.percent(scenario)))
-                .orElse(ExperimentConditions.FULL_RATE);
+                .orElseGet(() -> firstRate(scenario));
+    }
+
+    private int firstRate(String scenario) {
+        return earlierGates.map(rates -> rates.percent(scenario)).orElse(ExperimentConditions.FULL_RATE);
     }
 
     /** That attempt's rate, or twice that if it left enough CPU. A brief shortage then does not last. */

@@ -132,14 +132,14 @@ class LoadFittingTest {
     private void nextGate(double freeCpus) {
         assemble();
         earlierGates = Optional.of(new FittedRates(
-                folder.resolve("rates"), new HostSpeed(2, Optional.of(freeCpus), 60), rig.progress::add));
+                folder.resolve("rates"), new HostSpeed(4, Optional.of(freeCpus), 60), rig.progress::add));
     }
 
     @ParameterizedTest
-    @CsvSource({"REFERENCE, 1.9, 50", "REFERENCE, 1.1, 100 50", "RELEASE, 1.9, 100 50"})
+    @CsvSource({"REFERENCE, 3.9, 50", "REFERENCE, 3.1, 100 50", "RELEASE, 3.9, 100 50"})
     void aLaterGateOnALikeHostBeginsAtTheRateThatFittedTheReference(
             StackVersion deployed, double freeCpus, String rates) {
-        nextGate(2);
+        nextGate(4);
         var first = run(0.9, experiment -> experiment).history();
         planner().ended(rig.experiment().inject(rig.fault), first, deployed);
 
@@ -160,19 +160,27 @@ class LoadFittingTest {
 
         planner().ended(rig.experiment().inject(rig.fault), attempt, StackVersion.REFERENCE);
 
-        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).contains(50);
+        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).isEqualTo(50);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.9, REFERENCE, 50", "1.9, RELEASE, 50", "2.9, REFERENCE, 100", "2.9, RELEASE, 100"})
+    void aFirstGateBeginsAtHalfTheRatesOnASmallHost(double freeCpus, StackVersion version, int percent) {
+        nextGate(freeCpus);
+        against = Optional.of(new ReferenceRequest("main", Map.of(), List.of()));
+
+        assertThat(next(SCENARIO, version).percent()).isEqualTo(percent);
     }
 
     @Test
-    void aRateThatLeftEnoughCpuIsForgotten() {
+    void aRateThatLeftEnoughCpuIsDoubledForTheNextGate() {
         nextGate(2);
-        earlierGates.orElseThrow().keep(SCENARIO, 50);
         var attempt = run(0.2, experiment -> experiment).history();
 
         planner().ended(rig.experiment().inject(rig.fault), attempt, StackVersion.REFERENCE);
 
         assertThat(rates()).isEqualTo("50");
-        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).isEmpty();
+        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).isEqualTo(100);
     }
 
     @ParameterizedTest

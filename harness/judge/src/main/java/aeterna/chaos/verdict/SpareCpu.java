@@ -93,18 +93,26 @@ public final class SpareCpu {
 
     /** Whether the next experiment would probably have enough CPU at twice the rates of that attempt. True if that is unknown. */
     public static boolean allowsDoubling(History attempt, double faultCpus) {
-        var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
-        // The median leaves out the start of the clients and the fault's preparation.
-        return loads.size() < LEAST_SAMPLES
-                || median(loads, SpareCpu::idle) >= wanted(faultCpus, 2 * attempt.fittedPercent()) + DOUBLING;
+        return fitsDoubled(attempt, faultCpus, _ -> DOUBLING);
     }
 
     /** Whether the same experiment would have enough CPU at twice the rates, even if its pods and the harness needed twice as much. */
     public static boolean ensuresDoubling(History attempt, double faultCpus) {
+        return fitsDoubled(
+                attempt,
+                faultCpus,
+                load -> load.users()
+                        .map(users -> users.pods() + users.harness())
+                        .orElse(DOUBLING));
+    }
+
+    /** @param added the CPUs that twice the rates would use in addition */
+    private static boolean fitsDoubled(History attempt, double faultCpus, ToDoubleFunction<RunEvent.HostLoad> added) {
         var loads = loadsBefore(attempt, attempt.injectedAt().orElseGet(attempt::lastTimestamp));
-        ToDoubleFunction<RunEvent.HostLoad> left = load -> idle(load)
-                - load.users().map(users -> users.pods() + users.harness()).orElse(DOUBLING);
-        return loads.size() < LEAST_SAMPLES || median(loads, left) >= wanted(faultCpus, 2 * attempt.fittedPercent());
+        // The median leaves out the start of the clients and the fault's preparation.
+        return loads.size() < LEAST_SAMPLES
+                || median(loads, load -> idle(load) - added.applyAsDouble(load))
+                        >= wanted(faultCpus, 2 * attempt.fittedPercent());
     }
 
     private static List<RunEvent.HostLoad> loadsBefore(History history, long moment) {
