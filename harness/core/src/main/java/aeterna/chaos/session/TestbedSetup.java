@@ -136,19 +136,14 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     private Testbed findOrCreate(boolean withStack) {
         lookForTestbed();
-        if (created.testbedIsOurs()) {
-            harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
-        }
         // Images come first, because a build starves a starting control plane. On a warm testbed, the images of a
         // partial stack depend on what is deployed already.
         times.begin(Activity.IMAGES);
         if (created.testbedIsOurs()) {
-            harness.testbeds()
-                    .ensureImagesAfter(
-                            withStack ? this::images : () -> {},
-                            request.provider(),
-                            withStack ? plan.addOns(wanted.profile()) : AddOn.ALL,
-                            progress);
+            prepareHost(
+                    Optional.of(wanted).filter(_ -> withStack),
+                    withStack ? this::images : () -> {},
+                    withStack ? plan.addOns(wanted.profile()) : AddOn.ALL);
         } else if (withStack && wanted.profile().leftOut().isEmpty()) {
             images();
         }
@@ -156,6 +151,16 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         if (created.testbedIsOurs()) {
             warnOfShortage(harness.footprint(request, withStack ? imagesInPods() : List.of(), false));
         }
+        return start();
+    }
+
+    /** @param first runs before the testbed's own images are built */
+    private void prepareHost(Optional<StackRequest> stack, Runnable first, Set<AddOn> addOns) {
+        harness.requireRoom(request, stack, Optional.of(progress));
+        harness.testbeds().ensureImagesAfter(first, request.provider(), addOns, progress);
+    }
+
+    private Testbed start() {
         reservation = provider.reserve(request.name());
         return provider.up(request, progress, this::requireReplaceable);
     }
@@ -178,11 +183,21 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         var release = wanted;
         var addOns = plan.addOns(release.profile());
         headStart = Optional.of(new HeadStart(clock, () -> {
-            harness.requireRoom(request, Optional.of(release), Optional.of(progress));
-            harness.testbeds().ensureImagesAfter(() -> {}, request.provider(), addOns, progress);
-            reservation = provider.reserve(request.name());
-            return provider.up(request, progress, this::requireReplaceable);
+            prepareHost(Optional.of(release), () -> {}, addOns);
+            return start();
         }));
+    }
+
+    /** Removes a testbed that began during the builds. Its start may take a while, so the user learns the reason first. */
+    public void abandonHeadStart(String why) {
+        var early = headStart;
+        headStart = Optional.empty();
+        early.flatMap(start ->
+                        start.abandon(() -> tell.accept("testbed: removing it once it has started, because " + why)))
+                .ifPresent(unused -> {
+                    unused.close();
+                    provider.down(request.name());
+                });
     }
 
     private void requireReplaceable(String why) {
@@ -481,10 +496,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     public void close() {
         try {
             secrets.close();
-            headStart.flatMap(HeadStart::abandon).ifPresent(unused -> {
-                unused.close();
-                provider.down(request.name());
-            });
+            abandonHeadStart("the run does not need it");
             if (testbed != null) {
                 testbed.close();
             }

@@ -97,23 +97,23 @@ public final class Session {
      */
     public static Session open(
             RunRequest request, Set<String> selected, Harness harness, Console console, Timekeeper time) {
-        var opened = new ArrayDeque<Runnable>();
+        var opened = new ArrayDeque<Consumer<RuntimeException>>();
         try {
             return new Session(request, selected, harness, console, time, opened::push);
         } catch (RuntimeException failed) {
-            opened.forEach(Runnable::run);
+            opened.forEach(cleanUp -> cleanUp.accept(failed));
             throw failed;
         }
     }
 
-    /** Reads the input files and builds the images first, so that a mistake is reported before a testbed is created. */
+    /** Reads the input files first, so that a mistake in them is reported before a testbed is created. */
     private Session(
             RunRequest request,
             Set<String> selected,
             Harness harness,
             Console console,
             Timekeeper time,
-            Consumer<Runnable> ifFailed) {
+            Consumer<Consumer<RuntimeException>> ifFailed) {
         this.request = request;
         this.console = console;
         this.time = time;
@@ -125,7 +125,7 @@ public final class Session {
         var setup =
                 new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
         tested = new StackUnderTest(harness, setup, trials.dryRun(), time);
-        ifFailed.accept(tested::close);
+        ifFailed.accept(_ -> tested.close());
         reporter = new RunReporter(request.home());
         record = new RunRecord(request, tested, time);
         shard = new ShardProgress(request, folder(), console.out()::println);
@@ -151,10 +151,11 @@ public final class Session {
                         harness,
                         request.report().reports().path(),
                         other -> request.unpaired(plan(), other)));
-        ifFailed.accept(() -> reference.ifPresent(ReferenceStack::close));
+        ifFailed.accept(_ -> reference.ifPresent(ReferenceStack::close));
         record.resume(reference.map(ReferenceStack::identity));
         if (reference.isPresent() && !trials.dryRun()) {
             setup.startDuringBuilds();
+            ifFailed.accept(failed -> setup.abandonHeadStart(Words.of(failed)));
         }
         var difference = reference.map(source -> source.resolve(setup, progress, console));
         versions = new StackVersions(

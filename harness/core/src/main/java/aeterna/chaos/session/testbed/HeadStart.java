@@ -1,11 +1,11 @@
 package aeterna.chaos.session.testbed;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.time.AsyncResults;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -27,16 +27,19 @@ public final class HeadStart {
 
     /** Waits for the testbed, and throws what its creation threw. Empty if that has not begun, and then it never will. */
     public Optional<Testbed> await() {
-        try {
-            return ending().join();
-        } catch (CompletionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
-        }
+        return AsyncResults.result(ending()::get, "interrupted while the testbed was starting");
     }
 
-    /** The same for a testbed that is no longer needed, so that its failure does not matter. */
-    public Optional<Testbed> abandon() {
-        return ending().exceptionally(_ -> Optional.empty()).join();
+    /**
+     * The same for a testbed that is no longer needed, so that its failure does not matter.
+     *
+     * @param beforeWaiting runs if the testbed is still starting
+     */
+    public Optional<Testbed> abandon(Runnable beforeWaiting) {
+        if (!ending().isDone()) {
+            beforeWaiting.run();
+        }
+        return created.exceptionally(_ -> Optional.empty()).join();
     }
 
     private CompletableFuture<Optional<Testbed>> ending() {

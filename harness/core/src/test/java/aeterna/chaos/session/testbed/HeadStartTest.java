@@ -3,6 +3,7 @@ package aeterna.chaos.session.testbed;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fakes.FakeCluster;
@@ -11,6 +12,8 @@ import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class HeadStartTest {
@@ -42,6 +45,21 @@ class HeadStartTest {
     }
 
     @Test
+    void theUserIsToldBeforeTheWaitForAnAbandonedTestbed() {
+        var started = new CompletableFuture<Void>();
+        var told = new CompletableFuture<Void>();
+        var start = new HeadStart(time, () -> {
+            started.complete(null);
+            told.orTimeout(10, TimeUnit.SECONDS).join();
+            return create();
+        });
+        var abandoned = started.thenApplyAsync(_ -> start.abandon(() -> told.complete(null)));
+        time.pass(ofSeconds(6));
+
+        assertThat(abandoned.join()).containsSame(created.getFirst());
+    }
+
+    @Test
     void itsFailureCountsOnlyIfTheTestbedIsNeeded() {
         var full = new Problem("the disk is full", "Free some space.");
         var start = new HeadStart(time, () -> {
@@ -50,6 +68,6 @@ class HeadStartTest {
         time.pass(ofSeconds(6));
 
         assertThatThrownBy(start::await).isSameAs(full);
-        assertThat(start.abandon()).isEmpty();
+        assertThat(start.abandon(() -> fail("nothing is left to wait for"))).isEmpty();
     }
 }
