@@ -1,5 +1,6 @@
 package aeterna.chaos.bench;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
@@ -37,11 +38,20 @@ public final class UpgradeFloor {
         var observation = upgrade.all(Finding.class)
                 .filter(finding -> PromiseIds.covers("recoveryTime", finding.id()))
                 .flatMap(finding -> finding.limit().stream())
-                .reduce(judging.quiet(), BinaryOperator.maxBy(Duration::compareTo));
+                .reduce(forErrorRate(upgrade).orElse(judging.quiet()), BinaryOperator.maxBy(Duration::compareTo));
         var forward = upgrade.first(Entry.InjectionDone.class).orElseThrow().at()
                 - upgrade.injectedAt().orElseThrow();
         var back = upgrade.healedAt().orElseThrow()
                 - upgrade.first(ReleaseEvent.RollbackBegan.class).orElseThrow().at();
         return judging.baseline().plus(observation.multipliedBy(2)).plusNanos(forward + back);
+    }
+
+    private static Optional<Duration> forErrorRate(History upgrade) {
+        var promise = Promises.errorRateAtMost(0);
+        return upgrade.externalClients().stream()
+                .filter(_ -> upgrade.all(Finding.class)
+                        .anyMatch(finding -> finding.id().equals(promise.id())))
+                .map(client -> promise.observation(client, upgrade.began().judging()))
+                .max(Duration::compareTo);
     }
 }
