@@ -91,7 +91,8 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
                 .withError(outage.error())
                 .withOutages(List.copyOf(worstOfEach.values()));
         if (verdict == Verdict.HELD && recovery.mayEndAfter(healed + within.toNanos())) {
-            return finding.voidedBy(Reason.NO_EVIDENCE, ServedTime.TOO_FEW_ERRORS);
+            return finding.voidedBy(
+                    Reason.NO_EVIDENCE, recovery.doubtful().orElseThrow().statement());
         }
         return stalled ? finding.voidedBy(Reason.PROBER_STALLED, STALLED_NEAR_LIMIT) : finding;
     }

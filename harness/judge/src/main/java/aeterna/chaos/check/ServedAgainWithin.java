@@ -248,7 +248,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                     default ->
                         judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED
                                 ? "the observation ended before a full window was within the error budget"
-                                : ServedTime.TOO_FEW_ERRORS;
+                                : judged.recovery().doubtful().orElseThrow().statement();
                 });
     }
 

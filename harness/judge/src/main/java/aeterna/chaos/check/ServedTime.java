@@ -16,7 +16,6 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -300,13 +299,8 @@ public final class ServedTime {
         return disruptions;
     }
 
-    /**
-     * The last of the errors that follow a disruption closely and exceed the budget. They are too few to count, but they may belong to
-     * the disruption, which can hide the errors that would have proven it.
-     *
-     * @param until the next event, which explains the errors after it
-     */
-    OptionalLong lastDoubtfulError(Unserved disruption, long until) {
+    /** @param until the next event, which explains the errors after it */
+    Optional<DoubtfulErrors> doubtfulErrors(Unserved disruption, long until) {
         var end = disruption.bad().getLast().scheduled();
         var later = strays.stream()
                 .filter(stray -> stray.scheduled() > end && requests.evident(stray) < until)
@@ -317,8 +311,8 @@ public final class ServedTime {
                 .toArray();
         var doubtful = later.subList(0, ErrorBursts.continuing(numbers, background, settings.errorBudget()));
         return anyOverBudget(doubtful, 0, doubtful.size())
-                ? OptionalLong.of(doubtful.getLast().scheduled())
-                : OptionalLong.empty();
+                ? Optional.of(new DoubtfulErrors(client(), end, doubtful))
+                : Optional.empty();
     }
 
     /** Since when the client has been served, and not before {@code earliest}. Silence is not service. */

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * The recovery from one event: the fault, a repetition of it, or its removal. It runs from the first bad request of any client to
@@ -18,14 +17,14 @@ import java.util.OptionalLong;
  * @param disruptions those of all clients, in order
  * @param outages each client's time until it was served for good, and its unbroken outages
  * @param unbroken the intervals without any service that the recovery consists of, over all clients
- * @param doubtfulUntil the last error that {@linkplain ServedTime#lastDoubtfulError may belong} to a disruption, but is not counted
+ * @param doubtful of the errors that may belong to a disruption but are not counted, those that end last
  */
 record ServiceRecovery(
         List<ServedTime.Unserved> disruptions,
         List<Outage> outages,
         List<Outage> unbroken,
         Ending ending,
-        OptionalLong doubtfulUntil) {
+        Optional<DoubtfulErrors> doubtful) {
     /** A shorter gap in service is a burst of errors and not an outage of its own. */
     static final Duration OUTAGE = Duration.ofSeconds(1);
 
@@ -86,11 +85,11 @@ record ServiceRecovery(
                 .toList();
         var outages = new ArrayList<>(unbroken);
         disruptions.forEach(each -> outages.add(since(disruptions.get(0), each.outage())));
-        var doubtfulUntil = clients.stream()
-                .flatMapToLong(served -> disruptions(List.of(served), from, until).stream()
-                        .flatMapToLong(each -> served.lastDoubtfulError(each, until).stream()))
-                .max();
-        return new ServiceRecovery(disruptions, outages, unbroken, ending, doubtfulUntil);
+        var doubtful = clients.stream()
+                .flatMap(served -> disruptions(List.of(served), from, until).stream()
+                        .flatMap(each -> served.doubtfulErrors(each, until).stream()))
+                .max(Comparator.comparingLong(DoubtfulErrors::last));
+        return new ServiceRecovery(disruptions, outages, unbroken, ending, doubtful);
     }
 
     /** The outage, counted from the first disruption. Another client's last success may be a whole interval before that began. */
@@ -118,7 +117,7 @@ record ServiceRecovery(
 
     /** Whether errors that are too few to count may have continued it beyond that time. */
     boolean mayEndAfter(long moment) {
-        return doubtfulUntil.stream().anyMatch(last -> last > moment);
+        return doubtful.filter(errors -> errors.last() > moment).isPresent();
     }
 
     /** Whether such errors may have made it longer than the limit. */

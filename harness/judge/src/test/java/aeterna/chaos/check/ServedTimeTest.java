@@ -87,6 +87,17 @@ class ServedTimeTest {
     }
 
     @Test
+    void errorsThatAreTooFewToCountAreNamed() {
+        var histories = baseline().fail(100, 380).ok(380, 399).fail(399, 400).ok(400, 419);
+
+        var finding = judge(histories.fail(419, 420).ok(420, 900));
+
+        assertThat(finding.verdict()).isEqualTo(Verdict.VOID);
+        assertThat(finding.because())
+                .contains("GET / failed with FAIL in 2 further requests", "from 2 s to 4 s after its outage");
+    }
+
+    @Test
     void errorsAmongServedRequestsDoNotReadAsOneOutage() {
         var histories = baseline();
         IntStream.range(0, 20)
