@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * The request rates at which a gate begins, so that it need not begin again at a lower one: those that fitted the reference in earlier
- * gates, or a guess from the host. Each experiment has one file for each size of host.
+ * The request rates at which a gate begins, so that it need not begin again at a lower one: those that the host's size allows, or
+ * the lower ones that fitted the reference in earlier gates. Each experiment has one file for each size of host.
  *
  * @param warn hears that a rate could not be stored
  */
@@ -21,16 +21,17 @@ record FittedRates(Path folder, HostSpeed host, Consumer<String> warn) {
     /** The full rates need one idle CPU beside the nodes' daemons, the stack and the harness, which often use more than one. */
     private static final int CPUS_FOR_FULL_RATES = 3;
 
+    /** The cache never raises the load, so that a gate sees as much without it. */
     int percent(String experiment) {
-        return fitted(experiment).orElse(ExperimentConditions.FULL_RATE / (freeCpus() < CPUS_FOR_FULL_RATES ? 2 : 1));
+        var most = ExperimentConditions.FULL_RATE / (freeCpus() < CPUS_FOR_FULL_RATES ? 2 : 1);
+        return fitted(experiment).filter(percent -> percent < most).orElse(most);
     }
 
     /** A file that is missing or damaged costs only an attempt. */
     private Optional<Integer> fitted(String experiment) {
         try {
             return Optional.of(Integer.parseInt(Files.readString(file(experiment))))
-                    .filter(percent -> percent >= ExperimentConditions.LOWEST_FITTED_RATE
-                            && percent <= ExperimentConditions.FULL_RATE);
+                    .filter(percent -> percent >= ExperimentConditions.LOWEST_FITTED_RATE);
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();
         }

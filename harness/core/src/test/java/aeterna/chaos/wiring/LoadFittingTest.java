@@ -152,7 +152,7 @@ class LoadFittingTest {
 
     @Test
     void aRateIsKeptIfThePodsWouldUseUpWhatItLeft() {
-        nextGate(2);
+        nextGate(4);
         others = 0.01;
         base = 0.3;
         earlierGates.orElseThrow().keep(SCENARIO, 50);
@@ -165,22 +165,24 @@ class LoadFittingTest {
 
     @ParameterizedTest
     @CsvSource({"1.9, REFERENCE, 50", "1.9, RELEASE, 50", "2.9, REFERENCE, 100", "2.9, RELEASE, 100"})
-    void aFirstGateBeginsAtHalfTheRatesOnASmallHost(double freeCpus, StackVersion version, int percent) {
+    void aGateBeginsAtHalfTheRatesOnASmallHost(double freeCpus, StackVersion version, int percent) {
         nextGate(freeCpus);
         against = Optional.of(new ReferenceRequest("main", Map.of(), List.of()));
 
         assertThat(next(SCENARIO, version).percent()).isEqualTo(percent);
     }
 
-    @Test
-    void aRateThatLeftEnoughCpuIsDoubledForTheNextGate() {
-        nextGate(2);
+    @ParameterizedTest
+    @CsvSource({"4, 100", "2, 50"})
+    void aRateThatLeftEnoughCpuIsDoubledIfTheHostAllowsIt(double freeCpus, int next) {
+        nextGate(freeCpus);
+        earlierGates.orElseThrow().keep(SCENARIO, 50);
         var attempt = run(0.2, experiment -> experiment).history();
 
         planner().ended(rig.experiment().inject(rig.fault), attempt, StackVersion.REFERENCE);
 
         assertThat(rates()).isEqualTo("50");
-        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).isEqualTo(100);
+        assertThat(earlierGates.orElseThrow().percent(SCENARIO)).isEqualTo(next);
     }
 
     @ParameterizedTest
