@@ -187,8 +187,8 @@ final class RunningClients {
         }
     }
 
-    /** Whether a few reads, which are not recorded, miss old data or meet a failing operation. */
-    boolean suspectDefect() throws InterruptedException {
+    /** Whether a few reads, which are not recorded, meet a failing operation or miss an old key. */
+    boolean suspectDefect(boolean withOldKeys) throws InterruptedException {
         var fault = notes.history().injectedAt().orElseThrow();
         Callable<Boolean> look = () -> {
             for (var part : workload.parts()) {
@@ -196,7 +196,7 @@ final class RunningClients {
                     return true;
                 }
             }
-            return !ledger.holdsSampleFromBefore(fault, time);
+            return withOldKeys && !ledger.holdsSampleFromBefore(fault, time);
         };
         return notes.attempt("spot check", AttemptRecorder.LOOK, look).orElse(false);
     }

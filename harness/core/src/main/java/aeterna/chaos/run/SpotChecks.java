@@ -14,8 +14,10 @@ final class SpotChecks {
     /** An examination retries a failing operation or a missing key for at least this long. */
     private static final Duration RETRIES = Duration.ofSeconds(10);
 
-    /** More frequent checks would be a load of their own. */
-    private static final Duration PAUSE = Duration.ofSeconds(5);
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(5);
+
+    /** Only the release gets the checks, so they must stay small beside the load. */
+    private static final int PAUSE_PER_EFFORT = 5;
 
     private final FaultCourse course;
     private final RunningClients clients;
@@ -27,6 +29,9 @@ final class SpotChecks {
 
     /** Until a check has passed, a defect counts from the upgrade. */
     private OptionalLong suspectSince;
+
+    /** The load itself shows keys that go missing later. */
+    private boolean oldKeysSeen;
 
     SpotChecks(Experiment experiment, FaultCourse course, RunningClients clients, Clock clock, long landedAt) {
         this.course = course;
@@ -47,21 +52,27 @@ final class SpotChecks {
 
     void checkIfDue() throws InterruptedException {
         if (wanted && clock.nanos() >= next && clients.served(landedAt)) {
-            if (!course.abandoned(FaultCourse.TIME_FOR_CAUSE)) {
-                check();
-            }
-            next = clock.nanos() + PAUSE.toNanos();
+            check();
         }
     }
 
     private void check() throws InterruptedException {
-        var since = suspectSince.orElseGet(clock::nanos);
-        suspectSince = clients.suspectDefect() ? OptionalLong.of(since) : OptionalLong.empty();
-        if (suspectSince.isPresent() && clock.since(since).compareTo(tolerated) >= 0) {
+        var began = clock.nanos();
+        var since = suspectSince.orElse(began);
+        var suspect = !course.abandoned(FaultCourse.TIME_FOR_CAUSE) && clients.suspectDefect(!oldKeysSeen);
+        if (suspect && clock.since(since).compareTo(tolerated) < 0) {
+            suspectSince = OptionalLong.of(since);
+            next = since + tolerated.toNanos();
+            return;
+        }
+        if (suspect) {
             clients.readBeforeRollback();
             clients.beforeRemoval();
             course.examined();
-            suspectSince = OptionalLong.empty();
         }
+        var effort = suspect ? Duration.ZERO : clock.since(began);
+        suspectSince = OptionalLong.empty();
+        oldKeysSeen = true;
+        next = clock.nanos() + Math.max(SHORTEST_PAUSE.toNanos(), PAUSE_PER_EFFORT * effort.toNanos());
     }
 }
