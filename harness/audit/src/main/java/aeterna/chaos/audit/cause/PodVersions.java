@@ -57,11 +57,28 @@ record PodVersions(Facts facts, PodSet workload) {
     private List<PodLife> complaining(List<PodLife> pods, Spans period) {
         return pods.stream()
                 .filter(pod -> pod.exits().stream().anyMatch(at -> period.touches(at - Facts.BLUR, at + Facts.BLUR))
-                        || facts.log(pod)
-                                .anyMatch(line -> Diagnostic.LogLine.alarms(line.text())
-                                        && line.first() < pod.stopped()
-                                        && period.touches(line.first() - Spans.SECOND, line.last() + Spans.SECOND)))
+                        || errors(pod, period).findAny().isPresent())
                 .toList();
+    }
+
+    /** Whether a Ready pod of the new version logged the main error of those pods. No request on a reused connection has a known pod. */
+    boolean freshLoggedErrorOf(List<PodLife> pods, Spans period) {
+        return pods.stream()
+                .flatMap(pod -> errors(pod, period))
+                .min(Diagnostic.LogLine.MOST_TELLING_FIRST)
+                .map(main -> Diagnostic.LogLine.shape(main.text()))
+                .filter(main -> fresh().stream()
+                        .flatMap(pod -> errors(pod, period)
+                                .filter(line -> line.last() >= pod.ready().start()))
+                        .anyMatch(line -> Diagnostic.LogLine.shape(line.text()).equals(main)))
+                .isPresent();
+    }
+
+    private Stream<Diagnostic.LogLine> errors(PodLife pod, Spans period) {
+        return facts.log(pod)
+                .filter(line -> Diagnostic.LogLine.alarms(line.text())
+                        && line.first() < pod.stopped()
+                        && period.touches(line.first() - Spans.SECOND, line.last() + Spans.SECOND));
     }
 
     /** A starting pod may log errors while it waits for a dependency, but it gets no requests. */

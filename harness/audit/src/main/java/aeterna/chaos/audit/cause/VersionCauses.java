@@ -64,12 +64,13 @@ record VersionCauses(Facts facts) {
         var workload = versions.workload();
         var old = Spans.union(workload.before().stream().map(pod -> Spans.of(facts.fault, pod.deleted())));
         var span = failure.span().and(old);
-        if (!failure.isMostlyIn(old)
-                || versions.failing(workload.before(), span).isEmpty()) {
+        var failedOld = versions.failing(workload.before(), span);
+        if (!failure.isMostlyIn(old) || failedOld.isEmpty()) {
             return Optional.empty();
         }
         var failed = versions.failing(versions.fresh(), span);
-        if (failed.stream().allMatch(pod -> versions.failedOnlyWhileStarting(pod, span))) {
+        if (failed.stream().allMatch(pod -> versions.failedOnlyWhileStarting(pod, span))
+                && !versions.freshLoggedErrorOf(failedOld, span)) {
             var found = FoundCause.of(
                             "old-version-fails",
                             workload,

@@ -47,12 +47,23 @@ class RequestPodsTest {
     }
 
     @Test
-    void theRequestsDecideWhichVersionFailedWhateverItsPodsLog() {
+    void theRequestsDecideWhichVersionFailedIfOnlyTheOtherOneLogsErrors() {
         var fresh = VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE).logs(12, 12, VersionRivals.ERROR);
         var found = scene.rolledBack(27)
                 .failingAt(scene.pod("web-1"), fresh, 2, 16, "HTTP 500")
                 .outage();
         cause(found, "old-version-fails", "web");
+    }
+
+    @Test
+    void aNewPodThatLogsTheOldOnesErrorHasFailedOnReusedConnections() {
+        var fresh =
+                VersionRivals.rollOut(scene, VersionRivals.NEW_IMAGE).logs(6, 12, "12:00:06 ERROR invalid signature");
+        scene.pod("web-1").logs(2, 16, "12:00:02 ERROR invalid signature");
+        var found = scene.rolledBack(27)
+                .failingAt(scene.pod("web-1"), fresh, 2, 16, "HTTP 401")
+                .outage();
+        cause(found, "mixed-versions", "web");
     }
 
     @Test
