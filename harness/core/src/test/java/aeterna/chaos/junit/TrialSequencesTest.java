@@ -19,6 +19,7 @@ import aeterna.chaos.wiring.RunGate;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -318,7 +319,7 @@ class TrialSequencesTest {
             case "namedFile" -> replace("rows", "1", "2");
             case "trials" -> option(RunOption.TRIALS, "2");
             default -> {
-                for (var file : harness.cache().resolve("references").toFile().listFiles()) {
+                for (var file : harness.cache().resolve("references").toFile().listFiles(File::isFile)) {
                     var lines = Files.readAllLines(file.toPath());
                     Files.write(file.toPath(), lines.subList(0, lines.size() / 2));
                 }
