@@ -14,7 +14,8 @@ final class SpotChecks {
     /** An examination retries a failing operation or a missing key for at least this long. */
     private static final Duration RETRIES = Duration.ofSeconds(10);
 
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(5);
+    /** An outage can exceed its limit by up to one pause without being seen. */
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
     /** Only the release gets the checks, so they must stay small beside the load. */
     private static final int PAUSE_PER_EFFORT = 5;
