@@ -97,9 +97,11 @@ final class LoadPlanner {
     }
 
     private int firstGuess(Experiment experiment, String scenario, StackVersion version) {
+        var most = firstRate(scenario);
         return last(attempts.apply(version).stream())
                 .map(previous -> after(previous, SpareCpu.allowsDoubling(previous, experiment.faultCpus())))
-                .orElseGet(() -> firstRate(scenario));
+                .filter(percent -> percent < most)
+                .orElse(most);
     }
 
     private int firstRate(String scenario) {

@@ -151,6 +151,14 @@ class LoadFittingTest {
     }
 
     @Test
+    void spareCpuInAnEarlierExperimentDoesNotRaiseASmallHostsRate() {
+        nextGate(1.9);
+        run(0.1, experiment -> experiment);
+
+        assertThat(next("another", StackVersion.RELEASE).percent()).isEqualTo(50);
+    }
+
+    @Test
     void aRateIsKeptIfThePodsWouldUseUpWhatItLeft() {
         nextGate(4);
         others = 0.01;
