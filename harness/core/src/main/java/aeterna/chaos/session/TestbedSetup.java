@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -171,7 +172,17 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     }
 
     /** Lets a missing testbed start while the stack file's images are built. It is removed again unless {@link #up} follows. */
-    public void startDuringBuilds() {
+    public <T> T startDuring(Supplier<T> builds) {
+        beginHeadStart();
+        try {
+            return builds.get();
+        } catch (Problem failed) {
+            abandonHeadStart(failed.getMessage());
+            throw failed;
+        }
+    }
+
+    private void beginHeadStart() {
         if (wanted.builds().isEmpty()) {
             return;
         }
@@ -189,7 +200,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     }
 
     /** Removes a testbed that began during the builds. Its start may take a while, so the user learns the reason first. */
-    public void abandonHeadStart(String why) {
+    private void abandonHeadStart(String why) {
         var early = headStart;
         headStart = Optional.empty();
         early.flatMap(start ->

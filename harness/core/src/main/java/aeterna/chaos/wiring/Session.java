@@ -97,11 +97,11 @@ public final class Session {
      */
     public static Session open(
             RunRequest request, Set<String> selected, Harness harness, Console console, Timekeeper time) {
-        var opened = new ArrayDeque<Consumer<RuntimeException>>();
+        var opened = new ArrayDeque<Runnable>();
         try {
             return new Session(request, selected, harness, console, time, opened::push);
         } catch (RuntimeException failed) {
-            opened.forEach(cleanUp -> cleanUp.accept(failed));
+            opened.forEach(Runnable::run);
             throw failed;
         }
     }
@@ -113,7 +113,7 @@ public final class Session {
             Harness harness,
             Console console,
             Timekeeper time,
-            Consumer<Consumer<RuntimeException>> ifFailed) {
+            Consumer<Runnable> ifFailed) {
         this.request = request;
         this.console = console;
         this.time = time;
@@ -125,7 +125,7 @@ public final class Session {
         var setup =
                 new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
         tested = new StackUnderTest(harness, setup, trials.dryRun(), time);
-        ifFailed.accept(_ -> tested.close());
+        ifFailed.accept(tested::close);
         reporter = new RunReporter(request.home());
         record = new RunRecord(request, tested, time);
         shard = new ShardProgress(request, folder(), console.out()::println);
@@ -151,13 +151,11 @@ public final class Session {
                         harness,
                         request.report().reports().path(),
                         other -> request.unpaired(plan(), other)));
-        ifFailed.accept(_ -> reference.ifPresent(ReferenceStack::close));
+        ifFailed.accept(() -> reference.ifPresent(ReferenceStack::close));
         record.resume(reference.map(ReferenceStack::identity));
-        if (reference.isPresent() && !trials.dryRun()) {
-            setup.startDuringBuilds();
-            ifFailed.accept(failed -> setup.abandonHeadStart(Words.of(failed)));
-        }
-        var difference = reference.map(source -> source.resolve(setup, progress, console));
+        var difference = reference.map(source -> trials.dryRun()
+                ? source.resolve(setup, progress, console)
+                : setup.startDuring(() -> source.resolve(setup, progress, console)));
         versions = new StackVersions(
                 tested,
                 difference.map(both -> both.on(setup, reference.orElseThrow()::named)),
