@@ -61,8 +61,14 @@ record PodVersions(Facts facts, PodSet workload) {
                 .toList();
     }
 
-    /** Whether a Ready pod of the new version logged the main error of those pods. No request on a reused connection has a known pod. */
-    boolean freshLoggedErrorOf(List<PodLife> pods, Spans period) {
+    /** Whether the pods of the new version worked while those pods failed. */
+    boolean freshWorkedBeside(List<PodLife> failed, Spans period) {
+        return failing(fresh(), period).stream().allMatch(pod -> failedOnlyWhileStarting(pod, period))
+                && !freshLoggedErrorOf(failed, period);
+    }
+
+    /** A request on a reused connection has no known pod, so only its log may show that a Ready pod failed. */
+    private boolean freshLoggedErrorOf(List<PodLife> pods, Spans period) {
         return pods.stream()
                 .flatMap(pod -> errors(pod, period))
                 .min(Diagnostic.LogLine.MOST_TELLING_FIRST)
@@ -75,23 +81,22 @@ record PodVersions(Facts facts, PodSet workload) {
     }
 
     private Stream<Diagnostic.LogLine> errors(PodLife pod, Spans period) {
-        return facts.log(pod)
-                .filter(line -> Diagnostic.LogLine.alarms(line.text())
-                        && line.first() < pod.stopped()
-                        && period.touches(line.first() - Spans.SECOND, line.last() + Spans.SECOND));
+        return errors(pod).filter(line -> period.touches(line.first() - Spans.SECOND, line.last() + Spans.SECOND));
+    }
+
+    private Stream<Diagnostic.LogLine> errors(PodLife pod) {
+        return facts.log(pod).filter(line -> Diagnostic.LogLine.alarms(line.text()) && line.first() < pod.stopped());
     }
 
     /** A starting pod may log errors while it waits for a dependency, but it gets no requests. */
-    boolean failedOnlyWhileStarting(PodLife pod, Spans period) {
+    private boolean failedOnlyWhileStarting(PodLife pod, Spans period) {
         var ready = pod.ready().start();
         return ready < period.end()
                 && pod.exits().isEmpty()
                 && !Optional.ofNullable(requests(period).get(pod.uid()))
                         .map(PodRequests::failed)
                         .orElse(false)
-                && facts.log(pod)
-                        .filter(line -> Diagnostic.LogLine.alarms(line.text()) && line.first() < pod.stopped())
-                        .allMatch(line -> line.last() < ready);
+                && errors(pod).allMatch(line -> line.last() < ready);
     }
 
     /** Which versions' pods logged errors or exited; empty if none did. */

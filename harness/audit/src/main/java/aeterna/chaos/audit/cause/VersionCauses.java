@@ -68,9 +68,7 @@ record VersionCauses(Facts facts) {
         if (!failure.isMostlyIn(old) || failedOld.isEmpty()) {
             return Optional.empty();
         }
-        var failed = versions.failing(versions.fresh(), span);
-        if (failed.stream().allMatch(pod -> versions.failedOnlyWhileStarting(pod, span))
-                && !versions.freshLoggedErrorOf(failedOld, span)) {
+        if (versions.freshWorkedBeside(failedOld, span)) {
             var found = FoundCause.of(
                             "old-version-fails",
                             workload,
