@@ -17,8 +17,10 @@ final class SpotChecks {
     /** An outage can exceed its limit by up to one pause without being seen. */
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
-    /** Only the release gets the checks, so they must stay small beside the load. */
-    private static final int PAUSE_PER_EFFORT = 5;
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+
+    /** Only the release gets the checks, so they must not show in its CPU time and latency. */
+    private static final int PAUSE_PER_EFFORT = 25;
 
     private final FaultCourse course;
     private final RunningClients clients;
@@ -74,6 +76,7 @@ final class SpotChecks {
         var effort = suspect ? Duration.ZERO : clock.since(began);
         suspectSince = OptionalLong.empty();
         oldKeysSeen = true;
-        next = clock.nanos() + Math.max(SHORTEST_PAUSE.toNanos(), PAUSE_PER_EFFORT * effort.toNanos());
+        next = clock.nanos()
+                + Math.clamp(PAUSE_PER_EFFORT * effort.toNanos(), SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
     }
 }
