@@ -17,10 +17,13 @@ final class SpotChecks {
     /** An outage can exceed its limit by up to one pause without being seen. */
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration USUAL_PAUSE = Duration.ofSeconds(5);
 
-    /** Only the release gets the checks, so they must not show in its CPU time and latency. */
-    private static final int PAUSE_PER_EFFORT = 25;
+    /** Only the release gets the checks, so they must stay small beside the load. */
+    private static final int PAUSE_PER_EFFORT = 5;
+
+    /** A check comes sooner than usual only if that does not show in the release's CPU time. */
+    private static final int SHORT_PAUSE_PER_EFFORT = 25;
 
     private final FaultCourse course;
     private final RunningClients clients;
@@ -76,7 +79,7 @@ final class SpotChecks {
         var effort = suspect ? Duration.ZERO : clock.since(began);
         suspectSince = OptionalLong.empty();
         oldKeysSeen = true;
-        next = clock.nanos()
-                + Math.clamp(PAUSE_PER_EFFORT * effort.toNanos(), SHORTEST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+        var longest = Math.max(USUAL_PAUSE.toNanos(), PAUSE_PER_EFFORT * effort.toNanos());
+        next = clock.nanos() + Math.clamp(SHORT_PAUSE_PER_EFFORT * effort.toNanos(), SHORTEST_PAUSE.toNanos(), longest);
     }
 }
