@@ -269,6 +269,7 @@ class DocumentedApiTest {
         "10, 0, 600, BROKEN",
         "10, 20, 600, BROKEN",
         "10, 15, 45, BROKEN",
+        "10, 21, 37, BROKEN",
         "10, 16, 28, BROKEN",
         "10, 1, 14, BROKEN",
         "30, 7, 45, BROKEN"
