@@ -30,11 +30,11 @@ public interface ApiCalls {
         List<OperationResult> again(BooleanSupplier wanted) throws InterruptedException;
 
         /**
-         * Sends each one that changes nothing once, and says whether any has failed in a way that only a defect explains.
+         * Sends each one that changes nothing once, and returns one that has failed in a way that only a defect explains.
          *
          * @param wanted asked before each request
          */
-        boolean anyReadFails(BooleanSupplier wanted) throws InterruptedException;
+        Optional<OperationResult> failingRead(BooleanSupplier wanted) throws InterruptedException;
 
         /** What the release's document has dropped, as far as that is known. */
         List<String> dropped();

@@ -81,9 +81,9 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
         }
 
         @Override
-        public synchronized boolean suspectsDefect() throws InterruptedException {
+        public synchronized Optional<OperationResult> failingOperation() throws InterruptedException {
             var began = time.nanos();
-            return calls.anyReadFails(() -> !closed && time.since(began).compareTo(SPOT_CHECK) < 0);
+            return calls.failingRead(() -> !closed && time.since(began).compareTo(SPOT_CHECK) < 0);
         }
 
         @Override

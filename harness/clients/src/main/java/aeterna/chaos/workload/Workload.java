@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
@@ -86,10 +87,10 @@ public interface Workload {
         @API(status = INTERNAL)
         default void shortenReadBack() {}
 
-        /** Whether a few reads suggest that {@link #beforeRemoval} would find a defect. They are not recorded. */
+        /** Sends a few reads, which are not recorded, and returns one that fails as only a defect makes it. */
         @API(status = INTERNAL)
-        default boolean suspectsDefect() throws InterruptedException {
-            return false;
+        default Optional<OperationResult> failingOperation() throws InterruptedException {
+            return Optional.empty();
         }
 
         /** Lets a check judge the release, which is about to be rolled back. Returns when it has its result. */

@@ -370,7 +370,7 @@ final class Attempt {
             return;
         }
         var stayed = new boolean[] {true};
-        var spotChecks = new SpotChecks(experiment, course, clients, time, landedAt);
+        var spotChecks = new SpotChecks(experiment, course, clients, time, recorder, landedAt);
         Timekeeper.WaitedFor<Boolean, InconclusiveException> heldLongEnough = () -> {
             spotChecks.checkIfDue();
             var longEnough = time.since(landedAt).compareTo(hold.minimum()) >= 0;
@@ -379,7 +379,8 @@ final class Attempt {
                         case FIXED -> true;
                         case ONE_SHOT -> clients.served(landedAt) || givesUp();
                         case UNTIL_SERVED ->
-                            (heldAsPromisesNeed() && recoveredForCertain() && course.settled()) || givesUp();
+                            (heldAsPromisesNeed() && recoveredForCertain() && course.settled() && spotChecks.allowEnd())
+                                    || givesUp();
                     };
             if (hold.kind() != Hold.Kind.ONE_SHOT
                     && (enough || fault.sinceLastPoll().compareTo(StepInProgress.STAYS) >= 0)) {

@@ -6,6 +6,7 @@ import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
@@ -21,6 +22,7 @@ import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -187,18 +189,25 @@ final class RunningClients {
         }
     }
 
-    /** Whether a few reads, which are not recorded, meet a failing operation or miss an old key. */
-    boolean suspectDefect(boolean withOldKeys) throws InterruptedException {
-        var fault = notes.history().injectedAt().orElseThrow();
-        Callable<Boolean> look = () -> {
+    /** As {@link Workload.Running#failingOperation}. */
+    Optional<OperationResult> failingOperation() throws InterruptedException {
+        Callable<Optional<OperationResult>> look = () -> {
             for (var part : workload.parts()) {
-                if (part.suspectsDefect()) {
-                    return true;
+                var failing = part.failingOperation();
+                if (failing.isPresent()) {
+                    return failing;
                 }
             }
-            return withOldKeys && !ledger.holdsSampleFromBefore(fault, time);
+            return Optional.empty();
         };
-        return notes.attempt("spot check", AttemptRecorder.LOOK, look).orElse(false);
+        return notes.attempt("spot check", AttemptRecorder.LOOK, look).flatMap(failing -> failing);
+    }
+
+    /** Whether a few reads, which are not recorded, miss a key from before the fault. */
+    boolean lackOldKeys() throws InterruptedException {
+        var fault = notes.history().injectedAt().orElseThrow();
+        return notes.attempt("spot check", AttemptRecorder.LOOK, () -> !ledger.holdsSampleFromBefore(fault, time))
+                .orElse(false);
     }
 
     /** Reads the ledger while a change is in place: a release that cannot find the data would pass once it is rolled back. */

@@ -3,6 +3,7 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent.OperationInterrupted;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
 import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.OperationResult.CallOutcome;
@@ -43,9 +44,25 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
         if (!broken.isEmpty()) {
             return broken(history, broken);
         }
-        return doubts.isEmpty() || !needsEvidence
-                ? Finding.of(this, Verdict.HELD, "no operation kept failing")
+        var held = Finding.of(this, Verdict.HELD, "no operation kept failing");
+        if (!needsEvidence) {
+            return held;
+        }
+        return doubts.isEmpty()
+                ? possiblyLate(history).orElse(held)
                 : Finding.of(this, Verdict.VOID, doubts.get(0)).asStandalone().withReason(Reason.CLIENT_FAILED);
+    }
+
+    /** Samples cannot tell when an outage began and ended. One that may have been too long counts like an excused miss. */
+    private Optional<Finding> possiblyLate(History history) {
+        return history.all(OperationInterrupted.class)
+                .filter(outage -> outage.atMost().compareTo(outage.limit()) > 0)
+                .findFirst()
+                .map(outage -> Finding.of(this, Verdict.VOID, outage.failure().text())
+                        .excusedBy(outage.failure().operation()
+                                + " failed with the release, possibly for longer than the limit of "
+                                + Words.of(outage.limit()) + ": ")
+                        .asStandalone());
     }
 
     private static void judge(History history, OperationsCalled before, List<FailedCall> broken, List<String> doubts) {

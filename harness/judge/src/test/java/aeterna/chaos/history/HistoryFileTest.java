@@ -207,6 +207,11 @@ class HistoryFileTest {
                 .add(new LedgerEvent.ConsumerFailed(10, "jobs", "reset"))
                 .add(new LedgerEvent.Delivered(10, "jobs", "c-1", 2, 7, true, false))
                 .add(new LedgerEvent.QueueDrained(10, "jobs"))
+                .add(new LedgerEvent.OperationInterrupted(
+                        10,
+                        new OperationResult("GET /a", "", OperationResult.CallOutcome.FAILED, "HTTP 503"),
+                        Duration.ofSeconds(12),
+                        Duration.ofSeconds(10)))
                 .add(new LedgerEvent.OperationsCalled(
                         10,
                         ClientOrigin.of("api"),

@@ -120,6 +120,14 @@ public sealed interface LedgerEvent extends Entry {
         }
     }
 
+    /**
+     * Successive spot checks of a release met a failing operation. New in format 10.
+     *
+     * @param atMost how long the failure may have lasted, if it has ended
+     */
+    record OperationInterrupted(long at, OperationResult failure, Duration atMost, Duration limit)
+            implements LedgerEvent {}
+
     /** The subject of a {@link ClientNoticed}. */
     enum Notice {
         /** The client's own requests cannot work. The text has the remedy. */

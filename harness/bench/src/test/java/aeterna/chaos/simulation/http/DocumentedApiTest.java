@@ -262,10 +262,12 @@ class DocumentedApiTest {
 
     @ParameterizedTest
     @CsvSource({
-        "10, 0, 9, HELD",
-        "10, 15, 24, HELD",
-        "30, 0, 28, HELD",
-        "30, 12, 40, HELD",
+        "10, 0, 7, HELD",
+        "10, 15, 21, HELD",
+        "30, 0, 26, HELD",
+        "30, 12, 38, HELD",
+        "10, 15, 24, VOID",
+        "30, 12, 40, VOID",
         "10, 0, 600, BROKEN",
         "10, 20, 600, BROKEN",
         "10, 15, 45, BROKEN",
@@ -275,16 +277,30 @@ class DocumentedApiTest {
         "30, 7, 45, BROKEN"
     })
     void anEarlyExaminationAllowsThePromisedTimeAndHidesNoLaterFailure(int limit, int from, int to, Verdict verdict) {
+        var history = upgradeWithOutage(limit, Duration.ofSeconds(from), Duration.ofSeconds(to));
+
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 16100", "10, 16600", "10, 49100", "30, 7300", "30, 48700"})
+    void anOutageThatBarelyExceedsTheLimitDoesNotPass(int limit, long fromMillis) {
+        var from = Duration.ofMillis(fromMillis);
+
+        var history = upgradeWithOutage(limit, from, from.plusSeconds(limit).plusMillis(100));
+
+        assertThat(history.judged().verdict()).isNotEqualTo(Verdict.HELD);
+        assertThat(operations(history).missed()).isTrue();
+        assertThat(history.judged().because()).contains("GET /api/report");
+    }
+
+    private History upgradeWithOutage(int limit, Duration from, Duration to) {
         Runnable deploy = () -> {
             var now = rig.time.nanos();
-            rig.time.at(now + Duration.ofSeconds(from).toNanos(), () -> shop.fail("GET /report", 503, ""));
-            rig.time.at(now + Duration.ofSeconds(to).toNanos(), shop.defects::clear);
+            rig.time.at(now + from.toNanos(), () -> shop.fail("GET /report", 503, ""));
+            rig.time.at(now + to.toNanos(), shop.defects::clear);
         };
-
-        var history =
-                run(experiment(Duration.ofSeconds(limit)).inject(release(deploy).untilServed()));
-
-        assertThat(history.judged().verdict()).isEqualTo(verdict);
+        return run(experiment(Duration.ofSeconds(limit)).inject(release(deploy).untilServed()));
     }
 
     @Test

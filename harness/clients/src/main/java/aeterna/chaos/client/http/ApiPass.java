@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** After the fault, sends each request that worked before it. One that fails is repeated until it works, or has kept failing. Used once. */
@@ -50,12 +51,13 @@ final class ApiPass {
         return calls.stream().map(this::result).toList();
     }
 
-    /** Sends each request once, and says whether one has failed as only a defect makes it. */
-    boolean failsOnce(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
+    /** Sends each request once, and returns the first that has failed as only a defect makes it. */
+    Optional<OperationResult> firstFailure(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
         round(caller, wanted);
-        return tries.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(result -> result.outcome().isDefect());
+        return calls.stream()
+                .flatMap(call -> tries.get(call).stream())
+                .filter(result -> result.outcome().isDefect())
+                .findFirst();
     }
 
     private boolean open(ApiCall call) {

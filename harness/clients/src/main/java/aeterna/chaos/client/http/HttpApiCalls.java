@@ -96,11 +96,11 @@ final class HttpApiCalls implements ApiCalls {
             }
 
             @Override
-            public boolean anyReadFails(BooleanSupplier wanted) throws InterruptedException {
+            public Optional<OperationResult> failingRead(BooleanSupplier wanted) throws InterruptedException {
                 var _ = compare(release.orElse(source), changes);
                 var reads = calls.stream().filter(call -> call.operation.safe()).toList();
                 try (var caller = discovery.caller(client.timeout())) {
-                    return new ApiPass(reads, changes, client.user(), time).failsOnce(caller, wanted);
+                    return new ApiPass(reads, changes, client.user(), time).firstFailure(caller, wanted);
                 }
             }
 
