@@ -355,11 +355,11 @@ public final class Experiment {
     Duration timeout() {
         return timeoutSet
                 ? timeout
-                : promises.stream()
-                        .filter(Promise::limitsOutages)
-                        .flatMap(promise -> promise.limit().stream())
-                        .map(limit -> limit.plus(BEYOND_LIMIT))
-                        .reduce(timeout, ComparableUtils::max);
+                : outageLimits().map(limit -> limit.plus(BEYOND_LIMIT)).reduce(timeout, ComparableUtils::max);
+    }
+
+    Stream<Duration> outageLimits() {
+        return promises.stream().filter(Promise::limitsOutages).flatMap(promise -> promise.limit().stream());
     }
 
     /** Whether the user chose how long to wait for a recovery. */

@@ -31,7 +31,7 @@ import org.apache.commons.lang3.compare.ComparableUtils;
 /** The clients of one attempt, from their first request until their writes are read back. */
 final class RunningClients {
     /** Longer than the limit that a pass over an API's operations has by itself. */
-    private static final Duration BEFORE_REMOVAL = Duration.ofMinutes(5);
+    private static final Duration OPERATIONS = Duration.ofMinutes(5);
 
     private final Experiment experiment;
     private final RunLedger ledger;
@@ -200,7 +200,7 @@ final class RunningClients {
             }
             return Optional.empty();
         };
-        return notes.attempt("spot check", AttemptRecorder.LOOK, look).flatMap(failing -> failing);
+        return notes.attempt("spot check", OPERATIONS, look).flatMap(failing -> failing);
     }
 
     /** Whether a few reads, which are not recorded, miss a key from before the fault. */
@@ -231,7 +231,7 @@ final class RunningClients {
     /** Lets the clients examine the stack while the fault is in place, because its removal may end a failure. */
     void beforeRemoval() throws InterruptedException {
         for (var part : workload.parts()) {
-            notes.tryTo("workload", BEFORE_REMOVAL, part::beforeRemoval);
+            notes.tryTo("workload", OPERATIONS, part::beforeRemoval);
         }
     }
 

@@ -3,7 +3,6 @@ package aeterna.chaos.run;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.LedgerEvent.OperationInterrupted;
 import aeterna.chaos.model.OperationResult;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
@@ -26,7 +25,7 @@ final class SpotChecks {
     private static final int INTERVAL_PER_EFFORT = 25;
 
     /** @param operation empty if only old keys were missing */
-    private record FailedCheck(long began, Optional<OperationResult> operation) {}
+    private record FailedCheck(long began, Duration took, Optional<OperationResult> operation) {}
 
     private final FaultCourse course;
     private final RunningClients clients;
@@ -38,13 +37,21 @@ final class SpotChecks {
     /** A failure that ends within this time is no defect. */
     private final Duration limit;
 
+    private final Duration quiet;
+
     /** The checks that have failed in a row. */
     private final List<FailedCheck> failed = new ArrayList<>();
 
     private long next;
 
-    /** A current failure began after this time. */
+    /** The first interruption began after this time. */
     private long lastSound;
+
+    /** As under the load, an operation that fails again has not recovered, so all interruptions are one outage. */
+    private boolean interrupted;
+
+    /** Until then, a further interruption is awaited. */
+    private long quietAt;
 
     /** Until then, a defect counts from the upgrade, and old keys are read. The load itself shows keys that go missing later. */
     private boolean first = true;
@@ -67,10 +74,9 @@ final class SpotChecks {
         next = landedAt;
         lastSound = landedAt;
         wanted = course.staysHealthy() && experiment.hold().kind() == Hold.Kind.UNTIL_SERVED;
-        limit = experiment.promises().stream()
-                .filter(Promise::limitsOutages)
-                .flatMap(promise -> promise.limit().stream())
-                .reduce(RETRIES, ComparableUtils::max);
+        limit = experiment.outageLimits().reduce(RETRIES, ComparableUtils::max);
+        quiet = experiment.judging().quiet();
+        quietAt = landedAt;
     }
 
     void checkIfDue() throws InterruptedException {
@@ -81,10 +87,10 @@ final class SpotChecks {
 
     /** Whether the observation may end. The final examination would excuse an outage that is under way, however long it has lasted. */
     boolean allowEnd() throws InterruptedException {
-        if (wanted && failed.isEmpty() && !examined) {
+        if (wanted && failed.isEmpty() && !examined && clock.nanos() >= quietAt) {
             check();
         }
-        return failed.isEmpty() || examined;
+        return (failed.isEmpty() || examined) && clock.nanos() >= quietAt;
     }
 
     private void check() throws InterruptedException {
@@ -94,15 +100,14 @@ final class SpotChecks {
         var began = clock.nanos();
         var operation = clients.failingOperation();
         if (operation.isEmpty() && !(first && clients.lackOldKeys())) {
-            endFailure();
-            lastSound = began;
+            endFailure(began);
             examined = false;
             // Two checks fall into any outage that exceeds the limit, so it is not taken for a stray error.
             var interval = clock.since(began).multipliedBy(INTERVAL_PER_EFFORT).toNanos();
             next = began + Math.clamp(interval, SHORTEST_INTERVAL.toNanos(), limit.toNanos() / 2);
             return;
         }
-        failed.add(new FailedCheck(began, operation));
+        failed.add(new FailedCheck(began, clock.since(began), operation));
         var failing = clock.since(first ? landedAt : failed.getFirst().began());
         if (failed.size() > 1 && failing.plus(RETRIES).compareTo(limit) >= 0) {
             examine();
@@ -113,18 +118,25 @@ final class SpotChecks {
     private void examine() throws InterruptedException {
         clients.readBeforeRollback();
         clients.beforeRemoval();
-        endFailure();
-        lastSound = clock.nanos();
+        endFailure(clock.nanos());
         examined = true;
         course.examined();
     }
 
-    private void endFailure() {
-        var operations =
-                failed.stream().flatMap(check -> check.operation().stream()).toList();
-        if (operations.size() > 1) {
-            recorder.record(
-                    new OperationInterrupted(clock.nanos(), operations.getLast(), clock.since(lastSound), limit));
+    private void endFailure(long soundAt) {
+        var checks =
+                failed.stream().filter(check -> check.operation().isPresent()).toList();
+        // A request that blocks leaves no time for a second check.
+        if (checks.size() > 1 || checks.stream().anyMatch(check -> check.took().compareTo(limit.dividedBy(2)) > 0)) {
+            var atMost = clock.since(lastSound);
+            recorder.record(new OperationInterrupted(
+                    clock.nanos(), checks.getLast().operation().orElseThrow(), atMost, limit));
+            interrupted = true;
+            // A longer outage is decided, and waiting for the end of a flapping one would only time out.
+            quietAt = clock.nanos() + (atMost.compareTo(limit) > 0 ? 0 : quiet.toNanos());
+        }
+        if (!interrupted) {
+            lastSound = soundAt;
         }
         failed.clear();
         first = false;

@@ -53,7 +53,7 @@ record OperationsKeepWorking(boolean needsEvidence) implements Promise {
                 : Finding.of(this, Verdict.VOID, doubts.get(0)).asStandalone().withReason(Reason.CLIENT_FAILED);
     }
 
-    /** Samples cannot tell when an outage began and ended. One that may have been too long counts like an excused miss. */
+    /** Samples cannot tell when an outage began and ended, and have no baseline. So they can rule out HELD, but prove no miss. */
     private Optional<Finding> possiblyLate(History history) {
         return history.all(OperationInterrupted.class)
                 .filter(outage -> outage.atMost().compareTo(outage.limit()) > 0)

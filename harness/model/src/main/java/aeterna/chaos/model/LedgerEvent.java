@@ -121,9 +121,9 @@ public sealed interface LedgerEvent extends Entry {
     }
 
     /**
-     * Successive spot checks of a release met a failing operation. New in format 10.
+     * Spot checks of a release met a failing operation. New in format 10.
      *
-     * @param atMost how long the failure may have lasted, if it has ended
+     * @param atMost how long the failure may have lasted since the first interruption began, if it has ended
      */
     record OperationInterrupted(long at, OperationResult failure, Duration atMost, Duration limit)
             implements LedgerEvent {}

@@ -11,11 +11,13 @@ import aeterna.chaos.fakes.FakeFault;
 import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeUpgrade;
 import aeterna.chaos.fakes.Rig;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Exercised;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
+import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
@@ -27,6 +29,7 @@ import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.verdict.trial.Repetition;
+import aeterna.chaos.workload.Workload;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ServerSocketFactory;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.AfterEach;
@@ -294,13 +298,81 @@ class DocumentedApiTest {
         assertThat(history.judged().because()).contains("GET /api/report");
     }
 
-    private History upgradeWithOutage(int limit, Duration from, Duration to) {
-        Runnable deploy = () -> {
-            var now = rig.time.nanos();
-            rig.time.at(now + from.toNanos(), () -> shop.fail("GET /report", 503, ""));
-            rig.time.at(now + to.toNanos(), shop.defects::clear);
+    /** The read fails for 6 s of every 10. The observation would end after 50 s. */
+    @ParameterizedTest
+    @CsvSource({"10, 5, 4, VOID", "30, 42, 4, VOID", "30, 5, 100, VOID", "30, 5, 2, HELD"})
+    void aReadThatFailsAgainHasNotRecovered(int limit, int from, int outages, Verdict verdict) {
+        var history = upgrade(limit, () -> {
+            for (var i = 0; i < outages; i++) {
+                var begins = Duration.ofSeconds(from + 10L * i);
+                scheduleOutage(begins, begins.plusSeconds(6));
+            }
+        });
+
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
+        assertThat(history.judged().because().contains("GET /api/report")).isEqualTo(verdict == Verdict.VOID);
+    }
+
+    @Test
+    void anOutageThatMayHaveBeenTooLongIsNotRedrawn() {
+        rig.repetition = Repetition.of(1, true);
+
+        upgradeWithOutage(10, Duration.ofSeconds(15), Duration.ofSeconds(24));
+
+        assertThat(rig.attempted).map(attempt -> attempt.judged().verdict()).containsExactly(Verdict.VOID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, HELD", "12, VOID"})
+    void aSingleFailureIsAnOutageIfItBlocked(int seconds, Verdict verdict) {
+        var reads = new AtomicInteger();
+        Workload failsOnce = (time, _) -> new Workload.Running() {
+            @Override
+            public Optional<OperationResult> failingOperation() throws InterruptedException {
+                if (reads.incrementAndGet() != 15) {
+                    return Optional.empty();
+                }
+                time.pause(Duration.ofSeconds(seconds));
+                return Optional.of(
+                        new OperationResult("GET /slow", "", OperationResult.CallOutcome.FAILED, "no answer"));
+            }
+
+            @Override
+            public List<Entry.ReadBack> readBack() {
+                return List.of();
+            }
+
+            @Override
+            public void stop() {}
+
+            @Override
+            public boolean idle() {
+                return true;
+            }
+
+            @Override
+            public void close() {}
         };
+
+        var history =
+                run(experiment().alsoUnder(failsOnce).inject(release(() -> {}).untilServed()));
+
+        assertThat(reads).hasValueGreaterThan(15);
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
+    }
+
+    private History upgradeWithOutage(int limit, Duration from, Duration to) {
+        return upgrade(limit, () -> scheduleOutage(from, to));
+    }
+
+    private History upgrade(int limit, Runnable deploy) {
         return run(experiment(Duration.ofSeconds(limit)).inject(release(deploy).untilServed()));
+    }
+
+    private void scheduleOutage(Duration from, Duration to) {
+        var now = rig.time.nanos();
+        rig.time.at(now + from.toNanos(), () -> shop.fail("GET /report", 503, ""));
+        rig.time.at(now + to.toNanos(), shop.defects::clear);
     }
 
     @Test
