@@ -78,6 +78,11 @@ public final class StackUnderTest implements StackVersions.VersionInstaller, Aut
         return Optional.ofNullable(lost).map(setup.mask()::of);
     }
 
+    /** As {@link TestbedRepair#resetBackOff}. */
+    public void resetBackOff() {
+        repair.resetBackOff(stack, ledger);
+    }
+
     /** Prepares the stack for an experiment that has run before. */
     public void prepareRepeat(TrialAttempts trial) {
         repair.prepareRepeat(stack, trial, ledger);

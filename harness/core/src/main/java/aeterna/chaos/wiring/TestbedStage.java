@@ -164,6 +164,10 @@ final class TestbedStage implements TrialStage {
                 }
             });
         }
+        // An upgrade replaces the pods itself.
+        if (!trial.isUpgrade() && !trials.dryRun()) {
+            tested.resetBackOff();
+        }
         trial.scenario().run(new Runner((declared, dry) -> {
             var experiment = trials.adjust(declared);
             var result = trial.fix().isPresent()

@@ -16,6 +16,7 @@ import aeterna.chaos.cluster.state.PodParts;
 import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.PodView;
+import aeterna.chaos.cluster.state.RestartedPod;
 import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.cluster.state.TimedLine;
@@ -51,6 +52,11 @@ public interface Cluster extends AutoCloseable {
 
     /** The startup progress of a namespace's pods; none in an existing cluster. */
     default List<PodStartup> startups(String namespace) {
+        return List.of();
+    }
+
+    /** The restarted pods of all namespaces; none in an existing cluster. */
+    default List<RestartedPod> restartedPods() {
         return List.of();
     }
 

@@ -22,6 +22,7 @@ import aeterna.chaos.cluster.state.PodListener;
 import aeterna.chaos.cluster.state.PodParts;
 import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.cluster.state.RestartedPod;
 import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.cluster.state.TimedLine;
@@ -51,6 +52,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     public final Map<String, PodImages> podImages = new LinkedHashMap<>();
     public final Map<String, NodeStatus> nodes = new TreeMap<>();
     public final Map<String, Map<String, String>> annotations = new HashMap<>();
+    public final List<RestartedPod> restarted = new ArrayList<>();
     public final List<Rollout> rollouts = new ArrayList<>();
     public final List<ClusterEvent> events = new ArrayList<>();
     public final Map<String, String> logs = new HashMap<>();
@@ -186,6 +188,11 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public List<PodStartup> startups(String namespace) {
         return startups.get();
+    }
+
+    @Override
+    public List<RestartedPod> restartedPods() {
+        return restarted;
     }
 
     @Override

@@ -118,6 +118,31 @@ public final class TestbedRepair {
         even(stack, disturbing);
         trial.placements().forEach(earlier -> returnPods(earlier, disturbing));
         returnLeaders(stack, trial.hitLeaders(), disturbing);
+        // A switchover can restart the former leader.
+        replaceRestartedPods(stack, disturbing);
+    }
+
+    /** Keeps the restarts before an attempt from delaying those that its fault causes. */
+    public void resetBackOff(ComponentStack stack, RunLedger ledger) {
+        var disturbing = tell.andThen(step -> ledger.disturbed());
+        if (replaceRestartedPods(stack, disturbing)) {
+            even(stack, disturbing);
+        }
+    }
+
+    private boolean replaceRestartedPods(ComponentStack stack, Consumer<String> disturbing) {
+        try {
+            var replaced = new BackOffReset(setup.testbed().cluster(), time).carryOut(disturbing);
+            if (replaced) {
+                var _ = unsteady(stack);
+            }
+            return replaced;
+        } catch (InterruptedException stopped) {
+            throw interrupted(stopped);
+        } catch (RuntimeException failed) {
+            tell.accept("the restarted pods could not be replaced: " + Words.of(failed));
+            return false;
+        }
     }
 
     private void returnPods(PodsAtFault earlier, Consumer<String> disturbing) {

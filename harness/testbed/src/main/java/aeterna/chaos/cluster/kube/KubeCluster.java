@@ -20,6 +20,7 @@ import aeterna.chaos.cluster.state.PodParts;
 import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.PodView;
+import aeterna.chaos.cluster.state.RestartedPod;
 import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.cluster.state.TimedLine;
@@ -138,6 +139,13 @@ public final class KubeCluster implements Cluster {
     public List<PodStartup> startups(String namespace) {
         return Parts.of(client.pods().inNamespace(namespace))
                 .map(StartupReader::read)
+                .toList();
+    }
+
+    @Override
+    public List<RestartedPod> restartedPods() {
+        return Parts.of(client.pods().inAnyNamespace())
+                .flatMap(pod -> RestartReader.read(pod).stream())
                 .toList();
     }
 

@@ -1,0 +1,41 @@
+package aeterna.chaos.cluster.kube;
+
+import aeterna.chaos.cluster.state.RestartedPod;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateRunning;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds the latest restart among a pod's running containers. */
+final class RestartReader {
+    /** The runtime's reason for a container that ended with its node. */
+    private static final String ENDED_WITH_NODE = "Unknown";
+
+    private RestartReader() {}
+
+    static Optional<RestartedPod> read(Pod pod) {
+        var volumes = pod.getSpec().getVolumes();
+        var storesOnNode = volumes.stream().anyMatch(each -> each.getEmptyDir() != null || each.getHostPath() != null)
+                && volumes.stream().allMatch(each -> each.getPersistentVolumeClaim() == null);
+        return Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream(),
+                        pod.getStatus().getContainerStatuses().stream())
+                .flatMap(container -> restart(container).stream())
+                .max(Comparator.naturalOrder())
+                .map(latest -> new RestartedPod(PodReader.status(pod), latest, storesOnNode));
+    }
+
+    private static Optional<Instant> restart(ContainerStatus container) {
+        return Optional.ofNullable(container.getLastState())
+                .map(ContainerState::getTerminated)
+                .filter(ended -> !ENDED_WITH_NODE.equals(ended.getReason()))
+                .map(_ -> container.getState())
+                .map(ContainerState::getRunning)
+                .map(ContainerStateRunning::getStartedAt)
+                .map(Instant::parse);
+    }
+}
