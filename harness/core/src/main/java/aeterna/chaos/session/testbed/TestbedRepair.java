@@ -132,11 +132,8 @@ public final class TestbedRepair {
 
     private boolean replaceRestartedPods(ComponentStack stack, Consumer<String> disturbing) {
         try {
-            var replaced = new BackOffReset(setup.testbed().cluster(), time).carryOut(disturbing);
-            if (replaced) {
-                var _ = unsteady(stack);
-            }
-            return replaced;
+            return new BackOffReset(setup.testbed().cluster(), time, disturbing)
+                    .carryOut(() -> unsteady(stack).isEmpty());
         } catch (InterruptedException stopped) {
             throw interrupted(stopped);
         } catch (RuntimeException failed) {

@@ -18,6 +18,8 @@ class BackOffResetTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<String> told = new ArrayList<>();
     private final List<Long> evictedAt = new ArrayList<>();
+    private boolean steady = true;
+    private boolean replacementsCrash;
 
     private void replicas(String owner, int count) {
         for (var i = 0; i < count; i++) {
@@ -34,21 +36,40 @@ class BackOffResetTest {
     private boolean reset(Duration startup) throws InterruptedException {
         cluster.evicted = pod -> {
             evictedAt.add(time.since(0).toSeconds());
-            cluster.change(pod, false, false, "new", 0);
-            time.at(time.nanos() + startup.toNanos(), () -> cluster.change(pod, true, false, "new", 0));
+            var uid = "new-" + evictedAt.size();
+            cluster.change(pod, false, false, uid, 0);
+            time.at(time.nanos() + startup.toNanos(), () -> {
+                cluster.change(pod, true, false, uid, 0);
+                if (replacementsCrash) {
+                    restarted(pod, 0, false);
+                }
+            });
         };
-        return new BackOffReset(cluster, time).carryOut(told::add);
+        return new BackOffReset(cluster, time, told::add).carryOut(() -> steady);
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 2", "600, 1"})
-    void aPodIsEvictedOnlyWhenTheLastReplacementIsReady(int startup, int evictions) throws InterruptedException {
+    @CsvSource({"20, true, 2", "600, true, 1", "20, false, 1"})
+    void aPodIsEvictedOnlyWhenTheLastReplacementServes(int startup, boolean becomesSteady, int evictions)
+            throws InterruptedException {
+        steady = becomesSteady;
         replicas("StatefulSet/web", 3);
         restarted("web-0", 1, false);
         restarted("web-1", 9, false);
 
         assertThat(reset(Duration.ofSeconds(startup))).isTrue();
         assertThat(evictedAt).isEqualTo(List.of(0L, 20L).subList(0, evictions));
+    }
+
+    @Test
+    void aPodThatAlwaysCrashesOnceIsGivenUp() throws InterruptedException {
+        replicas("StatefulSet/web", 1);
+        restarted("web-0", 1, false);
+        replacementsCrash = true;
+
+        assertThat(reset(Duration.ofSeconds(5))).isTrue();
+        assertThat(evictedAt).hasSize(2);
+        assertThat(told.getLast()).contains("cannot be replaced");
     }
 
     @Test
@@ -75,6 +96,9 @@ class BackOffResetTest {
 
         assertThat(reset(Duration.ZERO)).isEqualTo(replaced);
         assertThat(evictedAt).hasSize(replaced ? 1 : 0);
-        assertThat(told).singleElement().asString().contains("aeterna/web-0", replaced ? "replacing" : "is delayed");
+        assertThat(told)
+                .singleElement()
+                .asString()
+                .contains("aeterna/web", replaced ? "replacing" : "cannot be replaced");
     }
 }

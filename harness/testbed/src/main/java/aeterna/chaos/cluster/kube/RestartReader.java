@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 
 /** Finds the latest restart among a pod's running containers. */
 final class RestartReader {
-    /** The runtime's reason for a container that ended with its node. */
-    private static final String ENDED_WITH_NODE = "Unknown";
-
     private RestartReader() {}
 
     static Optional<RestartedPod> read(Pod pod) {
@@ -30,10 +27,8 @@ final class RestartReader {
     }
 
     private static Optional<Instant> restart(ContainerStatus container) {
-        return Optional.ofNullable(container.getLastState())
-                .map(ContainerState::getTerminated)
-                .filter(ended -> !ENDED_WITH_NODE.equals(ended.getReason()))
-                .map(_ -> container.getState())
+        return Optional.ofNullable(container.getState())
+                .filter(_ -> container.getRestartCount() > 0)
                 .map(ContainerState::getRunning)
                 .map(ContainerStateRunning::getStartedAt)
                 .map(Instant::parse);

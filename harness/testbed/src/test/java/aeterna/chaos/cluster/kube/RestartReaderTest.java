@@ -19,23 +19,17 @@ class RestartReaderTest {
             status:
               phase: Running
               containerStatuses:
-                - {name: web, restartCount: 1, state: {running: {startedAt: "2026-01-01T00:05:00Z"}}, lastState: {%s}}
+                - {name: web, restartCount: %d, state: {running: {startedAt: "2026-01-01T00:05:00Z"}}}
             """;
 
-    private static Optional<RestartedPod> read(String volumes, String lastState) {
-        return RestartReader.read(
-                new KubernetesSerialization().unmarshal(POD.formatted(volumes, lastState), Pod.class));
+    private static Optional<RestartedPod> read(String volumes, int restarts) {
+        return RestartReader.read(new KubernetesSerialization().unmarshal(POD.formatted(volumes, restarts), Pod.class));
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "'terminated: {reason: Error}', true",
-        "'terminated: {reason: Completed}', true",
-        "'terminated: {reason: Unknown}', false",
-        "'', false"
-    })
-    void onlyARestartWithoutItsNodeCounts(String lastState, boolean counts) {
-        assertThat(read("", lastState).map(RestartedPod::restarted))
+    @CsvSource({"1, true", "0, false"})
+    void aFirstStartIsNoRestart(int restarts, boolean counts) {
+        assertThat(read("", restarts).map(RestartedPod::restarted))
                 .isEqualTo(Optional.of(Instant.parse("2026-01-01T00:05:00Z")).filter(_ -> counts));
     }
 
@@ -47,7 +41,6 @@ class RestartReaderTest {
         "'{configMap: {name: web}}', false"
     })
     void aPodWithAClaimKeepsItsDataThere(String volumes, boolean storesOnNode) {
-        assertThat(read(volumes, "terminated: {reason: Error}").map(RestartedPod::storesOnNode))
-                .contains(storesOnNode);
+        assertThat(read(volumes, 1).map(RestartedPod::storesOnNode)).contains(storesOnNode);
     }
 }
