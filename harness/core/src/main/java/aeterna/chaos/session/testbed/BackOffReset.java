@@ -29,16 +29,18 @@ final class BackOffReset {
     private final Cluster cluster;
     private final Timekeeper time;
     private final Consumer<String> tell;
+    private final Runnable onEviction;
     private final Set<String> handledUids = new HashSet<>();
     private final Map<String, Integer> evictionsByWorkload = new HashMap<>();
 
     /** @param replicas the Ready pods of its workload, including itself */
     private record EvictedPod(PodStatus pod, int replicas) {}
 
-    BackOffReset(Cluster cluster, Timekeeper time, Consumer<String> tell) {
+    BackOffReset(Cluster cluster, Timekeeper time, Consumer<String> tell, Runnable onEviction) {
         this.cluster = cluster;
         this.time = time;
         this.tell = tell;
+        this.onEviction = onEviction;
     }
 
     /**
@@ -67,6 +69,7 @@ final class BackOffReset {
             // ever.
             var mayHelp = evictionsByWorkload.getOrDefault(pod.workload(), 0) <= replicas;
             if (mayHelp && isReplaceable(restarted, replicas) && evict(pod)) {
+                onEviction.run();
                 evictionsByWorkload.merge(pod.workload(), 1, Integer::sum);
                 round.put(pod.workload(), new EvictedPod(pod, replicas));
             } else {

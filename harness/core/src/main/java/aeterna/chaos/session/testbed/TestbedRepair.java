@@ -119,20 +119,19 @@ public final class TestbedRepair {
         trial.placements().forEach(earlier -> returnPods(earlier, disturbing));
         returnLeaders(stack, trial.hitLeaders(), disturbing);
         // A switchover can restart the former leader.
-        replaceRestartedPods(stack, disturbing);
+        replaceRestartedPods(stack, ledger);
     }
 
     /** Keeps the restarts before an attempt from delaying those that its fault causes. */
     public void resetBackOff(ComponentStack stack, RunLedger ledger) {
-        var disturbing = tell.andThen(step -> ledger.disturbed());
-        if (replaceRestartedPods(stack, disturbing)) {
-            even(stack, disturbing);
+        if (replaceRestartedPods(stack, ledger)) {
+            even(stack);
         }
     }
 
-    private boolean replaceRestartedPods(ComponentStack stack, Consumer<String> disturbing) {
+    private boolean replaceRestartedPods(ComponentStack stack, RunLedger ledger) {
         try {
-            return new BackOffReset(setup.testbed().cluster(), time, disturbing)
+            return new BackOffReset(setup.testbed().cluster(), time, tell, ledger::disturbed)
                     .carryOut(() -> unsteady(stack).isEmpty());
         } catch (InterruptedException stopped) {
             throw interrupted(stopped);

@@ -20,6 +20,7 @@ class BackOffResetTest {
     private final List<Long> evictedAt = new ArrayList<>();
     private boolean steady = true;
     private boolean replacementsCrash;
+    private boolean disturbed;
 
     private void replicas(String owner, int count) {
         for (var i = 0; i < count; i++) {
@@ -45,7 +46,7 @@ class BackOffResetTest {
                 }
             });
         };
-        return new BackOffReset(cluster, time, told::add).carryOut(() -> steady);
+        return new BackOffReset(cluster, time, told::add, () -> disturbed = true).carryOut(() -> steady);
     }
 
     @ParameterizedTest
@@ -96,6 +97,7 @@ class BackOffResetTest {
 
         assertThat(reset(Duration.ZERO)).isEqualTo(replaced);
         assertThat(evictedAt).hasSize(replaced ? 1 : 0);
+        assertThat(disturbed).isEqualTo(replaced);
         assertThat(told)
                 .singleElement()
                 .asString()
