@@ -35,6 +35,7 @@ import aeterna.chaos.stack.images.ImageUse;
 import aeterna.chaos.stack.images.TestbedImages;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private Optional<HeadStart> headStart = Optional.empty();
     private Testbed testbed;
     private SpeedReport host;
+    private final Instant began;
     private Optional<ExistingClusterRun> begun = Optional.empty();
 
     /** @param tell receives notices, such as the rollback of an earlier run's faults */
@@ -93,6 +95,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         this.wanted = wanted;
         egress = wanted.own().map(own -> own.file().egress()).orElse(List.of());
         this.clock = clock;
+        began = clock.wallTime();
         this.progress = new MaskedProgress(progress, mask());
         this.tell = line -> tell.accept(mask().of(line));
         plan = harness.plan(wanted);
@@ -409,6 +412,13 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             throw mask().of(withRejectedEgress(failed));
         }
         return stack;
+    }
+
+    @Override
+    public Instant setUpAt() {
+        return isHandDeployed()
+                ? began
+                : new Inventory(testbed, plan.namespace(), clock).lastDone().orElse(Instant.MIN);
     }
 
     private Problem withRejectedEgress(Problem failed) {

@@ -7,7 +7,6 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.Inventory;
-import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Evidence;
@@ -279,9 +278,8 @@ public class ComponentStack {
                 new Rebalancer(settings.testbed().topology(), readiness().pods());
         return stateless().stream()
                 .flatMap(workload -> rebalancer.surplus(workload).stream())
-                .filter(pod -> cluster.evict(pod.namespace(), pod.name(), pod.uid())
-                        .answer()
-                        .equals(Eviction.Decision.ACCEPTED))
+                .filter(pod ->
+                        cluster.evict(pod.namespace(), pod.name(), pod.uid()).accepted())
                 .map(PodStatus::name)
                 .toList();
     }

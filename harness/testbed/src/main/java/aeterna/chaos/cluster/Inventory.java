@@ -4,6 +4,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,6 +42,7 @@ public final class Inventory {
     private List<ObjectId> objects = List.of();
     private List<String> namespaces = List.of();
     private Optional<String> fingerprint = Optional.empty();
+    private Optional<Instant> lastDone = Optional.empty();
 
     /** Reads the record of the stack in a namespace. An existing cluster has none. */
     public Inventory(Testbed testbed, String namespace, Timekeeper clock) {
@@ -57,6 +59,7 @@ public final class Inventory {
     private void load(Yaml stored) {
         fingerprint = stored.textAt("data", "fingerprint");
         completed.addAll(lines(stored, "completed"));
+        lastDone = lines(stored, "lastDone").stream().map(Instant::parse).findFirst();
         namespaces = lines(stored, "namespaces");
         objects = lines(stored, "objects").stream()
                 .map(line -> line.split(" ", 4))
@@ -144,13 +147,20 @@ public final class Inventory {
     /** Records that a one-time step is complete. */
     public void done(String step) {
         completed.add(step);
+        lastDone = Optional.of(clock.wallTime());
         save();
+    }
+
+    /** When the latest one-time step ended, which may have been in an earlier run. */
+    public Optional<Instant> lastDone() {
+        return lastDone;
     }
 
     private void save() {
         cluster.apply(record.manifest() + "data:\n"
                 + entry("fingerprint", fingerprint.stream().toList())
                 + entry("completed", completed)
+                + entry("lastDone", lastDone.map(Instant::toString).stream().toList())
                 + entry("namespaces", namespaces)
                 + entry(
                         "objects",
@@ -193,6 +203,7 @@ public final class Inventory {
         }
         objects = List.of();
         completed.clear();
+        lastDone = Optional.empty();
         fingerprint = Optional.empty();
     }
 

@@ -53,6 +53,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     public final Map<String, NodeStatus> nodes = new TreeMap<>();
     public final Map<String, Map<String, String>> annotations = new HashMap<>();
     public final List<RestartedPod> restarted = new ArrayList<>();
+    public final List<String> protectedPods = new ArrayList<>();
     public final List<Rollout> rollouts = new ArrayList<>();
     public final List<ClusterEvent> events = new ArrayList<>();
     public final Map<String, String> logs = new HashMap<>();
@@ -410,6 +411,9 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public Eviction evict(String namespace, String pod, String uid) {
         acts.add("evict " + namespace + "/" + pod);
+        if (protectedPods.contains(pod)) {
+            return new Eviction(Eviction.Decision.NOT_NOW, "the disruption budget needs this pod");
+        }
         evicted.accept(pod);
         return new Eviction(Eviction.Decision.ACCEPTED, "");
     }

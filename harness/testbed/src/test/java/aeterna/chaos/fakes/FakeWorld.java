@@ -325,7 +325,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     @Override
     public Eviction evict(String namespace, String pod, String uid) {
         var answer = dryRunEvict(namespace, pod, uid);
-        if (answer.answer() == Eviction.Decision.ACCEPTED) {
+        if (answer.accepted()) {
             act(List.of(pod), FakeWorld::otherPod, name -> gone(pods.get(name).uid()));
         }
         return answer;

@@ -1,11 +1,11 @@
 package aeterna.chaos.session.testbed;
 
 import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.RestartedPod;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,17 +47,18 @@ final class BackOffReset {
      * Replaces one pod of each workload at a time, and returns whether it has replaced any. It stops at a replacement that fails,
      * because a further eviction could take the last replica.
      *
+     * @param setUpAt as {@link TestbedRepair.Repairable#setUpAt}
      * @param becomesSteady waits for the stack
      */
-    boolean carryOut(BooleanSupplier becomesSteady) throws InterruptedException {
-        var round = evictNext();
+    boolean carryOut(Instant setUpAt, BooleanSupplier becomesSteady) throws InterruptedException {
+        var round = evictNext(setUpAt);
         while (!round.isEmpty() && awaitReplacements(round) && becomesSteady.getAsBoolean()) {
-            round = evictNext();
+            round = evictNext(setUpAt);
         }
         return !evictionsByWorkload.isEmpty();
     }
 
-    private List<EvictedPod> evictNext() {
+    private List<EvictedPod> evictNext(Instant setUpAt) {
         var round = new TreeMap<String, EvictedPod>();
         for (var restarted : cluster.restartedPods()) {
             var pod = restarted.status();
@@ -65,10 +66,11 @@ final class BackOffReset {
                 continue;
             }
             var replicas = readyReplicas(pod);
-            // A replacement may crash while its store is replaced too. One that always crashes must not be replaced for
-            // ever.
+            // A replacement may crash while its store is replaced too. One that always crashes is given up.
             var mayHelp = evictionsByWorkload.getOrDefault(pod.workload(), 0) <= replicas;
-            if (mayHelp && isReplaceable(restarted, replicas) && evict(pod)) {
+            if (mayHelp
+                    && isReplaceable(restarted, replicas, setUpAt)
+                    && cluster.evict(pod.namespace(), pod.name(), pod.uid()).accepted()) {
                 onEviction.run();
                 evictionsByWorkload.merge(pod.workload(), 1, Integer::sum);
                 round.put(pod.workload(), new EvictedPod(pod, replicas));
@@ -89,14 +91,16 @@ final class BackOffReset {
     }
 
     /** Only the replicas of a Deployment are interchangeable, so any other pod may have the only copy of its data. */
-    private static boolean isReplaceable(RestartedPod pod, int replicas) {
+    private static boolean isReplaceable(RestartedPod pod, int replicas, Instant setUpAt) {
+        var losesData = switch (pod.storage()) {
+            // A step of the deployment may have set the container up since its restart.
+            case CONTAINER -> pod.restarted().isBefore(setUpAt);
+            case NODE -> true;
+            case CLAIM -> false;
+        };
         var kind = pod.status().controllerKind();
         return (pod.status().isReschedulable() || kind.equals("DaemonSet"))
-                && (!pod.storesOnNode() || (kind.equals("Deployment") && replicas > 1));
-    }
-
-    private boolean evict(PodStatus pod) {
-        return cluster.evict(pod.namespace(), pod.name(), pod.uid()).answer() == Eviction.Decision.ACCEPTED;
+                && (!losesData || (kind.equals("Deployment") && replicas > 1));
     }
 
     private boolean awaitReplacements(List<EvictedPod> round) throws InterruptedException {

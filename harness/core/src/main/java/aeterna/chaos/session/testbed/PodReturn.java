@@ -3,7 +3,6 @@ package aeterna.chaos.session.testbed;
 import static java.util.Collections.frequency;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.journal.Journal;
@@ -67,15 +66,14 @@ record PodReturn(Testbed testbed, Journal journal, Timekeeper time, PodsAtFault 
         var displaced = displaced(node, pods);
         for (var pod : displaced) {
             var target = new PlacedReplica(pod.workload(), node);
-            if (!awaited.containsKey(target) && evict(pod)) {
+            if (!awaited.containsKey(target)
+                    && testbed.cluster()
+                            .evict(pod.namespace(), pod.name(), pod.uid())
+                            .accepted()) {
                 awaited.put(target, frequency(placed(pods), target) + 1);
             }
         }
         return displaced.isEmpty() && awaited.isEmpty();
-    }
-
-    private boolean evict(PodStatus pod) {
-        return testbed.cluster().evict(pod.namespace(), pod.name(), pod.uid()).answer() == Eviction.Decision.ACCEPTED;
     }
 
     /** The pods whose workload has fewer replicas on that node than it had, and more on their own node. */

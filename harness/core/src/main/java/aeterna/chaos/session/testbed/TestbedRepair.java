@@ -13,6 +13,7 @@ import aeterna.chaos.verdict.trial.PodsAtFault;
 import aeterna.chaos.verdict.trial.TrialAttempts;
 import aeterna.chaos.workload.RunLedger;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -43,6 +44,9 @@ public final class TestbedRepair {
     /** A testbed with a stack on it. */
     public interface Repairable {
         Testbed testbed();
+
+        /** The latest time at which a step that is not repeated may have changed a container. */
+        Instant setUpAt();
 
         /** Deploys the stack again, and returns it once it is steady. */
         ComponentStack redeploy(ComponentStack stack);
@@ -132,7 +136,7 @@ public final class TestbedRepair {
     private boolean replaceRestartedPods(ComponentStack stack, RunLedger ledger) {
         try {
             return new BackOffReset(setup.testbed().cluster(), time, tell, ledger::disturbed)
-                    .carryOut(() -> unsteady(stack).isEmpty());
+                    .carryOut(setup.setUpAt(), () -> unsteady(stack).isEmpty());
         } catch (InterruptedException stopped) {
             throw interrupted(stopped);
         } catch (RuntimeException failed) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.cluster.Inventory;
 import aeterna.chaos.cluster.Refusal;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Rollout;
@@ -539,6 +540,19 @@ class OrderedInstallationTest {
                     apply(hook.replace("name: migrate", "name: migrate, namespace: shop"));
                     return new Output(0, "", "");
                 });
+    }
+
+    @Test
+    void aLaterRunKnowsWhenTheOneTimeStepsEnded() throws IOException, InterruptedException {
+        deploy(LIST);
+        var ended = time.wallTime();
+        time.pause(Duration.ofMinutes(3));
+        deploy(LIST);
+
+        var inventory = new Inventory(cluster.on(new FakeMachines("node-1")), "shop", time);
+        assertThat(inventory.lastDone().orElseThrow()).isBetween(ended.minusSeconds(10), ended);
+        inventory.removeStack();
+        assertThat(inventory.lastDone()).isEmpty();
     }
 
     @ParameterizedTest

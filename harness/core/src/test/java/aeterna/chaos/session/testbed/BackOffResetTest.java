@@ -3,6 +3,7 @@ package aeterna.chaos.session.testbed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cluster.state.RestartedPod;
+import aeterna.chaos.cluster.state.RestartedPod.PodStorage;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeTime;
 import java.time.Duration;
@@ -29,11 +30,12 @@ class BackOffResetTest {
         }
     }
 
-    private void restarted(String pod, int minutesAgo, boolean storesOnNode) {
+    private void restarted(String pod, int minutesAgo, PodStorage storage) {
         cluster.restarted.add(new RestartedPod(
-                cluster.pods.get(pod), time.wallTime().minus(Duration.ofMinutes(minutesAgo)), storesOnNode));
+                cluster.pods.get(pod), time.wallTime().minus(Duration.ofMinutes(minutesAgo)), storage));
     }
 
+    /** The set-up ended five minutes ago. */
     private boolean reset(Duration startup) throws InterruptedException {
         cluster.evicted = pod -> {
             evictedAt.add(time.since(0).toSeconds());
@@ -42,11 +44,12 @@ class BackOffResetTest {
             time.at(time.nanos() + startup.toNanos(), () -> {
                 cluster.change(pod, true, false, uid, 0);
                 if (replacementsCrash) {
-                    restarted(pod, 0, false);
+                    restarted(pod, 0, PodStorage.CLAIM);
                 }
             });
         };
-        return new BackOffReset(cluster, time, told::add, () -> disturbed = true).carryOut(() -> steady);
+        return new BackOffReset(cluster, time, told::add, () -> disturbed = true)
+                .carryOut(time.wallTime().minus(Duration.ofMinutes(5)), () -> steady);
     }
 
     @ParameterizedTest
@@ -55,8 +58,8 @@ class BackOffResetTest {
             throws InterruptedException {
         steady = becomesSteady;
         replicas("StatefulSet/web", 3);
-        restarted("web-0", 1, false);
-        restarted("web-1", 9, false);
+        restarted("web-0", 1, PodStorage.CLAIM);
+        restarted("web-1", 9, PodStorage.CLAIM);
 
         assertThat(reset(Duration.ofSeconds(startup))).isTrue();
         assertThat(evictedAt).isEqualTo(List.of(0L, 20L).subList(0, evictions));
@@ -65,7 +68,7 @@ class BackOffResetTest {
     @Test
     void aPodThatAlwaysCrashesOnceIsGivenUp() throws InterruptedException {
         replicas("StatefulSet/web", 1);
-        restarted("web-0", 1, false);
+        restarted("web-0", 1, PodStorage.CLAIM);
         replacementsCrash = true;
 
         assertThat(reset(Duration.ofSeconds(5))).isTrue();
@@ -74,9 +77,20 @@ class BackOffResetTest {
     }
 
     @Test
+    void aPodThatABudgetProtectsStaysAndIsNamed() throws InterruptedException {
+        replicas("StatefulSet/web", 1);
+        restarted("web-0", 1, PodStorage.CLAIM);
+        cluster.protectedPods.add("web-0");
+
+        assertThat(reset(Duration.ZERO)).isFalse();
+        assertThat(disturbed).isFalse();
+        assertThat(told).singleElement().asString().contains("web-0", "cannot be replaced");
+    }
+
+    @Test
     void aRestartThatTheKubeletHasForgottenNeedsNothing() throws InterruptedException {
         replicas("StatefulSet/web", 1);
-        restarted("web-0", 11, false);
+        restarted("web-0", 11, PodStorage.CLAIM);
 
         assertThat(reset(Duration.ZERO)).isFalse();
         assertThat(told).isEmpty();
@@ -84,16 +98,21 @@ class BackOffResetTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ReplicaSet/web-1, 1, false, true",
-        "ReplicaSet/web-1, 2, true, true",
-        "ReplicaSet/web-1, 1, true, false",
-        "StatefulSet/web, 3, true, false",
-        "'', 1, false, false"
+        "ReplicaSet/web-1, 1, CONTAINER, 1, true",
+        "ReplicaSet/web-1, 1, CONTAINER, 6, false",
+        "ReplicaSet/web-1, 2, CONTAINER, 6, true",
+        "ReplicaSet/web-1, 2, NODE, 1, true",
+        "ReplicaSet/web-1, 1, NODE, 1, false",
+        "StatefulSet/web, 3, NODE, 1, false",
+        "StatefulSet/web, 3, CONTAINER, 6, false",
+        "StatefulSet/web, 1, CLAIM, 6, true",
+        "'', 1, CLAIM, 1, false"
     })
-    void aPodStaysIfItsReplacementCouldLoseData(String owner, int replicas, boolean storesOnNode, boolean replaced)
+    void aPodStaysIfItsReplacementCouldLoseData(
+            String owner, int replicas, PodStorage storage, int minutesAgo, boolean replaced)
             throws InterruptedException {
         replicas(owner, replicas);
-        restarted("web-0", 1, storesOnNode);
+        restarted("web-0", minutesAgo, storage);
 
         assertThat(reset(Duration.ZERO)).isEqualTo(replaced);
         assertThat(evictedAt).hasSize(replaced ? 1 : 0);

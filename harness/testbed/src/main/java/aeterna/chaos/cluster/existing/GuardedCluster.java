@@ -113,7 +113,7 @@ public final class GuardedCluster implements Cluster {
                 .map(why -> new Eviction(Eviction.Decision.NOT_NOW, why))
                 .orElseGet(() -> {
                     var answer = cluster.evict(namespace, pod, uid);
-                    if (answer.answer() == Eviction.Decision.ACCEPTED) {
+                    if (answer.accepted()) {
                         pods.taken(uid);
                     }
                     return answer;

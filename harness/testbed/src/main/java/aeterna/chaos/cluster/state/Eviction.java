@@ -17,4 +17,8 @@ public record Eviction(Decision answer, String why) {
         /** A retry will not help, for example because two PDBs select the pod. */
         NEVER
     }
+
+    public boolean accepted() {
+        return answer == Decision.ACCEPTED;
+    }
 }

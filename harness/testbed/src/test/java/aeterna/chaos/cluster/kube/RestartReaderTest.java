@@ -35,12 +35,12 @@ class RestartReaderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'{emptyDir: {}}', true",
-        "'{hostPath: {path: /data}}', true",
-        "'{emptyDir: {}}, {persistentVolumeClaim: {claimName: data}}', false",
-        "'{configMap: {name: web}}', false"
+        "'{emptyDir: {}}', NODE",
+        "'{hostPath: {path: /data}}', NODE",
+        "'{emptyDir: {}}, {persistentVolumeClaim: {claimName: data}}', CLAIM",
+        "'{configMap: {name: web}}', CONTAINER"
     })
-    void aPodWithAClaimKeepsItsDataThere(String volumes, boolean storesOnNode) {
-        assertThat(read(volumes, 1).map(RestartedPod::storesOnNode)).contains(storesOnNode);
+    void aPodWithAClaimKeepsItsDataThere(String volumes, RestartedPod.PodStorage storage) {
+        assertThat(read(volumes, 1).map(RestartedPod::storage)).contains(storage);
     }
 }
