@@ -1,6 +1,7 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.model.OperationResult;
+import aeterna.chaos.model.OperationResult.CallPass;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
 import java.util.Optional;
@@ -27,14 +28,14 @@ public interface ApiCalls {
          *
          * @param wanted asked before each request; false ends the pass
          */
-        List<OperationResult> again(BooleanSupplier wanted) throws InterruptedException;
+        List<OperationResult> again(CallPass pass, BooleanSupplier wanted) throws InterruptedException;
 
         /**
-         * Sends each one that changes nothing once, and returns one that has failed in a way that only a defect explains.
+         * Sends some of them, and returns one that has failed in a way that only a defect explains.
          *
          * @param wanted asked before each request
          */
-        Optional<OperationResult> failingRead(BooleanSupplier wanted) throws InterruptedException;
+        Optional<OperationResult> failing(OperationSample sample, BooleanSupplier wanted) throws InterruptedException;
 
         /** What the release's document has dropped, as far as that is known. */
         List<String> dropped();

@@ -3,6 +3,7 @@ package aeterna.chaos.workload;
 import aeterna.chaos.client.ApiCalls.WorkingCalls;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent.OperationsCalled;
@@ -12,7 +13,6 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,9 +29,6 @@ import java.util.function.Supplier;
  */
 record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> release, boolean checksData)
         implements Workload {
-    /** A spot check leaves the rest of a large document to the full pass, so that it stays small beside the load. */
-    private static final Duration SPOT_CHECK = Duration.ofSeconds(3);
-
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
         try {
@@ -74,16 +71,16 @@ record OperationChecks(Endpoint endpoint, ApiSource source, Optional<ApiSource> 
         }
 
         private synchronized void call(CallPass pass) throws InterruptedException {
-            record(pass, calls.again(() -> {
+            record(pass, calls.again(pass, () -> {
                 requests.incrementAndGet();
                 return !closed;
             }));
         }
 
         @Override
-        public synchronized Optional<OperationResult> failingOperation() throws InterruptedException {
-            var began = time.nanos();
-            return calls.failingRead(() -> !closed && time.since(began).compareTo(SPOT_CHECK) < 0);
+        public synchronized Optional<OperationResult> failingOperation(OperationSample sample)
+                throws InterruptedException {
+            return calls.failing(sample, () -> !closed);
         }
 
         @Override

@@ -3,6 +3,7 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.OperationResult;
@@ -87,9 +88,9 @@ public interface Workload {
         @API(status = INTERNAL)
         default void shortenReadBack() {}
 
-        /** Sends a few reads, which are not recorded, and returns one that fails as only a defect makes it. */
+        /** Sends some requests, which are not recorded, and returns one that fails as only a defect makes it. */
         @API(status = INTERNAL)
-        default Optional<OperationResult> failingOperation() throws InterruptedException {
+        default Optional<OperationResult> failingOperation(OperationSample sample) throws InterruptedException {
             return Optional.empty();
         }
 

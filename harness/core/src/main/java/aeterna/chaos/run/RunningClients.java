@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import aeterna.chaos.check.LoginOutages;
 import aeterna.chaos.check.ServedTime;
 import aeterna.chaos.check.data.ReplicaGap;
+import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -190,10 +191,10 @@ final class RunningClients {
     }
 
     /** As {@link Workload.Running#failingOperation}. */
-    Optional<OperationResult> failingOperation() throws InterruptedException {
+    Optional<OperationResult> failingOperation(OperationSample sample) throws InterruptedException {
         Callable<Optional<OperationResult>> look = () -> {
             for (var part : workload.parts()) {
-                var failing = part.failingOperation();
+                var failing = part.failingOperation(sample);
                 if (failing.isPresent()) {
                     return failing;
                 }

@@ -1,18 +1,19 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Hold;
-import aeterna.chaos.model.LedgerEvent.OperationInterrupted;
-import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.Recorder;
+import aeterna.chaos.run.SampledOutage.FailedSample;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.apache.commons.lang3.compare.ComparableUtils;
 
 /**
- * Sends a few reads from time to time while a release is observed, and examines the release if they keep suggesting a defect. A bad
+ * Samples operations and old keys from time to time while a release is observed, and examines the release if they keep suggesting a defect. A bad
  * release then fails sooner, and an outage of an operation outside the load is seen even if it ends. Not thread-safe.
  */
 final class SpotChecks {
@@ -24,9 +25,6 @@ final class SpotChecks {
     /** Only the release gets the checks, so they must not show in its CPU time. */
     private static final int INTERVAL_PER_EFFORT = 25;
 
-    /** @param operation empty if only old keys were missing */
-    private record FailedCheck(long began, Duration took, Optional<OperationResult> operation) {}
-
     private final FaultCourse course;
     private final RunningClients clients;
     private final Clock clock;
@@ -37,21 +35,16 @@ final class SpotChecks {
     /** A failure that ends within this time is no defect. */
     private final Duration limit;
 
-    private final Duration quiet;
+    private final SampledOutage outage;
 
-    /** The checks that have failed in a row. */
-    private final List<FailedCheck> failed = new ArrayList<>();
+    /** When the last sample of each kind began that passed. */
+    private final Map<OperationSample, Long> soundAt = new EnumMap<>(OperationSample.class);
+
+    /** When the checks began that have failed in a row. */
+    private final List<Long> failed = new ArrayList<>();
 
     private long next;
-
-    /** The first interruption began after this time. */
-    private long lastSound;
-
-    /** As under the load, an operation that fails again has not recovered, so all interruptions are one outage. */
-    private boolean interrupted;
-
-    /** Until then, a further interruption is awaited. */
-    private long quietAt;
+    private long nextRest;
 
     /** Until then, a defect counts from the upgrade, and old keys are read. The load itself shows keys that go missing later. */
     private boolean first = true;
@@ -72,11 +65,11 @@ final class SpotChecks {
         this.recorder = recorder;
         this.landedAt = landedAt;
         next = landedAt;
-        lastSound = landedAt;
+        nextRest = landedAt;
         wanted = course.staysHealthy() && experiment.hold().kind() == Hold.Kind.UNTIL_SERVED;
         limit = experiment.outageLimits().reduce(RETRIES, ComparableUtils::max);
-        quiet = experiment.judging().quiet();
-        quietAt = landedAt;
+        outage = new SampledOutage(
+                limit, experiment.judging().window(), experiment.judging().quiet());
     }
 
     void checkIfDue() throws InterruptedException {
@@ -87,10 +80,11 @@ final class SpotChecks {
 
     /** Whether the observation may end. The final examination would excuse an outage that is under way, however long it has lasted. */
     boolean allowEnd() throws InterruptedException {
-        if (wanted && failed.isEmpty() && !examined && clock.nanos() >= quietAt) {
+        if (wanted && failed.isEmpty() && !examined && !outage.mayRecur(clock.nanos())) {
+            nextRest = clock.nanos();
             check();
         }
-        return (failed.isEmpty() || examined) && clock.nanos() >= quietAt;
+        return (failed.isEmpty() || examined) && !outage.mayRecur(clock.nanos());
     }
 
     private void check() throws InterruptedException {
@@ -98,46 +92,59 @@ final class SpotChecks {
             return;
         }
         var began = clock.nanos();
-        var operation = clients.failingOperation();
-        if (operation.isEmpty() && !(first && clients.lackOldKeys())) {
-            endFailure(began);
+        var readsPass = passes(OperationSample.READS) && !(first && clients.lackOldKeys());
+        var effort = clock.since(began);
+        if (restPasses() && readsPass) {
+            endFailure();
             examined = false;
-            // Two checks fall into any outage that exceeds the limit, so it is not taken for a stray error.
-            var interval = clock.since(began).multipliedBy(INTERVAL_PER_EFFORT).toNanos();
-            next = began + Math.clamp(interval, SHORTEST_INTERVAL.toNanos(), limit.toNanos() / 2);
+            var interval = outage.mayRecur(clock.nanos()) ? 0 : effort.toNanos() * INTERVAL_PER_EFFORT;
+            next = Math.min(nextRest, began + Math.max(interval, SHORTEST_INTERVAL.toNanos()));
             return;
         }
-        failed.add(new FailedCheck(began, clock.since(began), operation));
-        var failing = clock.since(first ? landedAt : failed.getFirst().began());
+        failed.add(began);
+        var failing = clock.since(first ? landedAt : failed.getFirst());
         if (failed.size() > 1 && failing.plus(RETRIES).compareTo(limit) >= 0) {
             examine();
         }
         next = clock.nanos() + SHORTEST_INTERVAL.toNanos();
     }
 
+    /** True if its sample is not due. A failed one stays due. */
+    private boolean restPasses() throws InterruptedException {
+        var began = clock.nanos();
+        if (began < nextRest) {
+            return true;
+        }
+        if (!passes(OperationSample.REST)) {
+            return false;
+        }
+        // Two checks fall into any outage that exceeds the limit, unless they would take over half of the time.
+        nextRest = began + Math.max(limit.toNanos() / 2, 2 * clock.since(began).toNanos());
+        return true;
+    }
+
+    private boolean passes(OperationSample sample) throws InterruptedException {
+        var began = clock.nanos();
+        var failure = clients.failingOperation(sample);
+        // A request that blocks leaves no time for a second check.
+        var lasted = sample == OperationSample.REST || clock.since(began).compareTo(limit.dividedBy(2)) > 0;
+        failure.ifPresentOrElse(
+                result -> outage.add(
+                        new FailedSample(result, soundAt.getOrDefault(sample, landedAt), began, clock.nanos(), lasted)),
+                () -> soundAt.put(sample, began));
+        return failure.isEmpty();
+    }
+
     private void examine() throws InterruptedException {
         clients.readBeforeRollback();
         clients.beforeRemoval();
-        endFailure(clock.nanos());
+        endFailure();
         examined = true;
         course.examined();
     }
 
-    private void endFailure(long soundAt) {
-        var checks =
-                failed.stream().filter(check -> check.operation().isPresent()).toList();
-        // A request that blocks leaves no time for a second check.
-        if (checks.size() > 1 || checks.stream().anyMatch(check -> check.took().compareTo(limit.dividedBy(2)) > 0)) {
-            var atMost = clock.since(lastSound);
-            recorder.record(new OperationInterrupted(
-                    clock.nanos(), checks.getLast().operation().orElseThrow(), atMost, limit));
-            interrupted = true;
-            // A longer outage is decided, and waiting for the end of a flapping one would only time out.
-            quietAt = clock.nanos() + (atMost.compareTo(limit) > 0 ? 0 : quiet.toNanos());
-        }
-        if (!interrupted) {
-            lastSound = soundAt;
-        }
+    private void endFailure() {
+        outage.end(clock.nanos()).ifPresent(recorder::record);
         failed.clear();
         first = false;
     }

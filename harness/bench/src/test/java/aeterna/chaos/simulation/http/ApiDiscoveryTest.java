@@ -80,7 +80,8 @@ class ApiDiscoveryTest {
         var calls = learn();
 
         assertThat(leftOut(calls.before())).containsExactly("POST /tokens");
-        assertThat(leftOut(calls.again(() -> true))).isEmpty();
+        assertThat(leftOut(calls.again(OperationResult.CallPass.AT_END, () -> true)))
+                .isEmpty();
         assertThat(hub.requests).noneMatch(request -> request.contains(OTHERS) || request.startsWith("POST /tokens"));
     }
 
@@ -89,7 +90,8 @@ class ApiDiscoveryTest {
         var calls = learn();
         hub.failures.put("POST /grants", 500);
 
-        assertThat(leftOut(calls.again(() -> true))).containsExactly("POST /grants");
+        assertThat(leftOut(calls.again(OperationResult.CallPass.AT_END, () -> true)))
+                .containsExactly("POST /grants");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.CustomEndpoint;
+import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.client.http.HttpProtocol;
 import aeterna.chaos.custom.connect.ClientSecrets;
 import aeterna.chaos.fakes.FakeFault;
@@ -248,10 +249,10 @@ class DocumentedApiTest {
         assertThat(Ledger.found(history) > 0).isEqualTo(losesData);
     }
 
-    /** The observation takes 50 s. A request that changes data is sent only after it. */
+    /** The observation takes 50 s. */
     @ParameterizedTest
-    @CsvSource({"GET /report, 10, 16", "data, 15, 21", "DELETE /products/*, 50, 70"})
-    void aReleaseFailsBeforeItsObservationEndsIfReadsShowItsDefect(String defect, long least, long most) {
+    @CsvSource({"GET /report, 10, 16", "data, 15, 21", "DELETE /products/*, 14, 20"})
+    void aReleaseFailsBeforeItsObservationEndsIfSamplesShowItsDefect(String defect, long least, long most) {
         var history = upgrade(
                 defect.equals("data")
                         ? () -> shop.orders.keySet().removeIf(id -> id % 2 == 0)
@@ -313,6 +314,80 @@ class DocumentedApiTest {
         assertThat(history.judged().because().contains("GET /api/report")).isEqualTo(verdict == Verdict.VOID);
     }
 
+    /** Each outage is shorter than the time between two samples. */
+    @ParameterizedTest
+    @CsvSource({"10, 100, VOID", "30, 100, VOID", "10, 2, HELD"})
+    void briefFailuresThatKeepComingAreAnOutage(int limit, int outages, Verdict verdict) {
+        var history = upgrade(limit, () -> {
+            for (var i = 0; i < outages; i++) {
+                var begins = Duration.ofSeconds(5 + 3L * i);
+                scheduleOutage(begins, begins.plusMillis(950));
+            }
+        });
+
+        assertThat(history.judged().verdict()).as(history.judged().because()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, 12, 42, true",
+        "10, 16, 27, true",
+        "10, 49, 60, true",
+        "30, 7, 38, true",
+        "30, 40, 71, true",
+        "10, 14, 18, false",
+        "30, 12, 26, false"
+    })
+    void aWriteOutsideTheLoadMayFailOnlyForTheLimit(int limit, int from, int to, boolean missed) {
+        var history = upgrade(
+                limit, () -> scheduleOutage("POST /invitations", Duration.ofSeconds(from), Duration.ofSeconds(to)));
+
+        assertThat(history.judged().verdict() != Verdict.HELD)
+                .as(history.judged().because())
+                .isEqualTo(missed);
+        assertThat(history.judged().because().contains("POST /api/invitations")).isEqualTo(missed);
+    }
+
+    @Test
+    void aShorterOutageOfAReadDoesNotHideThatOfAWrite() {
+        var history = upgrade(30, () -> {
+            scheduleOutage("POST /invitations", Duration.ofSeconds(6), Duration.ofSeconds(37));
+            scheduleOutage(Duration.ofSeconds(16), Duration.ofSeconds(38));
+        });
+
+        assertThat(operations(history).missed()).isTrue();
+    }
+
+    @Test
+    void aWriteThatFailsEveryOtherTimeIsNoOutage() {
+        var calls = new AtomicInteger();
+
+        assertHeld(upgrade(() -> shop.defects.put(
+                "POST /invitations",
+                _ -> Optional.of(DocumentedShop.answer(500, "")).filter(_ -> calls.incrementAndGet() % 2 == 0))));
+    }
+
+    @Test
+    void aRateLimitThatTheSamplesUseUpHidesNoFailure() {
+        var calls = new AtomicInteger();
+
+        var history = upgrade(() -> shop.defects.put(
+                "POST /invitations",
+                _ -> Optional.of(DocumentedShop.answer(calls.incrementAndGet() > 4 ? 429 : 500, "no mail server"))));
+
+        assertBrokenBy(history, "no mail server");
+    }
+
+    @Test
+    void aReleaseThatIsExaminedTwiceLeavesItsRecordsToTheReference() throws IOException {
+        releaseHas(shop.document);
+
+        var history = upgradeWithOutage(30, Duration.ofSeconds(12), Duration.ofSeconds(38));
+
+        assertThat(history.all(OperationsCalled.class)).hasSize(4);
+        assertHeld(history);
+    }
+
     @Test
     void anOutageThatMayHaveBeenTooLongIsNotRedrawn() {
         rig.repetition = Repetition.of(1, true);
@@ -328,8 +403,8 @@ class DocumentedApiTest {
         var reads = new AtomicInteger();
         Workload failsOnce = (time, _) -> new Workload.Running() {
             @Override
-            public Optional<OperationResult> failingOperation() throws InterruptedException {
-                if (reads.incrementAndGet() != 15) {
+            public Optional<OperationResult> failingOperation(OperationSample sample) throws InterruptedException {
+                if (sample != OperationSample.READS || reads.incrementAndGet() != 15) {
                     return Optional.empty();
                 }
                 time.pause(Duration.ofSeconds(seconds));
@@ -365,14 +440,20 @@ class DocumentedApiTest {
         return upgrade(limit, () -> scheduleOutage(from, to));
     }
 
+    /** Without a data check, which would take most of the time. */
     private History upgrade(int limit, Runnable deploy) {
+        client("shop.yaml", "");
         return run(experiment(Duration.ofSeconds(limit)).inject(release(deploy).untilServed()));
     }
 
     private void scheduleOutage(Duration from, Duration to) {
+        scheduleOutage("GET /report", from, to);
+    }
+
+    private void scheduleOutage(String route, Duration from, Duration to) {
         var now = rig.time.nanos();
-        rig.time.at(now + from.toNanos(), () -> shop.fail("GET /report", 503, ""));
-        rig.time.at(now + to.toNanos(), shop.defects::clear);
+        rig.time.at(now + from.toNanos(), () -> shop.fail(route, 503, ""));
+        rig.time.at(now + to.toNanos(), () -> shop.defects.remove(route));
     }
 
     @Test

@@ -27,6 +27,9 @@ final class ApiCall {
     /** The only records that it addresses; empty if it takes any. */
     final Optional<KnownRecords> pinned;
 
+    /** The failure that a spot check has confirmed, until the request works again. */
+    Optional<OperationResult> confirmedFailure = Optional.empty();
+
     private final String variant;
 
     ApiCall(ApiOperation operation, ApiRequest request, CallRole role) {

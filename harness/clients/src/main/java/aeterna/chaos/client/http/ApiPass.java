@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** After the fault, sends each request that worked before it. One that fails is repeated until it works, or has kept failing. Used once. */
 final class ApiPass {
@@ -20,15 +22,29 @@ final class ApiPass {
     /** No request starts later. It leaves room for a host that is busier than during the search. */
     private static final Duration LIMIT = Duration.ofMinutes(4);
 
+    /** Keeps the frequent samples small beside the load. */
+    private static final Duration QUICK_LIMIT = Duration.ofSeconds(3);
+
+    /** Three quick tries, or one that blocks. It is well below half of the shortest allowed outage. */
+    private static final Duration LASTING = Duration.ofSeconds(2);
+
     private final List<ApiCall> calls;
+    private final Set<ApiCall> exempt;
     private final ApiChanges changes;
     private final HttpUser user;
     private final Timekeeper time;
     private final Map<ApiCall, List<OperationResult>> tries = new HashMap<>();
+    private final Map<ApiCall, Long> firstTried = new HashMap<>();
+
+    /** The first request whose tries have failed for {@link #LASTING}. */
+    private Optional<ApiCall> lasting = Optional.empty();
+
     private boolean loggedOut;
 
-    ApiPass(List<ApiCall> calls, ApiChanges changes, HttpUser user, Timekeeper time) {
+    /** @param exempt the calls that are sent only if others need their records */
+    ApiPass(List<ApiCall> calls, Set<ApiCall> exempt, ApiChanges changes, HttpUser user, Timekeeper time) {
         this.calls = calls;
+        this.exempt = exempt;
         this.changes = changes;
         this.user = user;
         this.time = time;
@@ -36,9 +52,7 @@ final class ApiPass {
     }
 
     List<OperationResult> run(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
-        var began = time.nanos();
-        BooleanSupplier goesOn =
-                () -> wanted.getAsBoolean() && time.since(began).compareTo(LIMIT) < 0;
+        var goesOn = within(LIMIT, wanted);
         round(caller, goesOn);
         if (loggedOut) {
             // The measured requests may not need the session, and so may not have noticed its end.
@@ -51,17 +65,50 @@ final class ApiPass {
         return calls.stream().map(this::result).toList();
     }
 
-    /** Sends each request once, and returns the first that has failed as only a defect makes it. */
+    /** Sends the first requests once, and returns the first that has failed as only a defect makes it. */
     Optional<OperationResult> firstFailure(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
-        round(caller, wanted);
+        round(caller, within(QUICK_LIMIT, wanted));
         return calls.stream()
                 .flatMap(call -> tries.get(call).stream())
                 .filter(result -> result.outcome().isDefect())
                 .findFirst();
     }
 
+    /** The requests that have worked, or have failed as only a defect makes them. */
+    Set<ApiCall> decided() {
+        return calls.stream()
+                .filter(call -> tries.get(call).stream()
+                        .anyMatch(result -> result.outcome() == CallOutcome.WORKED
+                                || result.outcome().isDefect()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Sends each request, and returns the first that fails for a while as only a defect makes it. */
+    Optional<OperationResult> lastingFailure(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
+        var goesOn = within(LIMIT, () -> wanted.getAsBoolean() && lasting.isEmpty());
+        round(caller, goesOn);
+        while (calls.stream().anyMatch(this::failing) && goesOn.getAsBoolean()) {
+            time.pause(LASTING.dividedBy(2));
+            round(caller, goesOn);
+        }
+        lasting.ifPresent(
+                call -> call.confirmedFailure = Optional.of(tries.get(call).getLast()));
+        return lasting.flatMap(call -> call.confirmedFailure);
+    }
+
+    private BooleanSupplier within(Duration limit, BooleanSupplier wanted) {
+        var began = time.nanos();
+        return () -> wanted.getAsBoolean() && time.since(began).compareTo(limit) < 0;
+    }
+
+    private boolean failing(ApiCall call) {
+        var all = tries.get(call);
+        return open(call) && !all.isEmpty() && all.getLast().outcome().isDefect();
+    }
+
     private boolean open(ApiCall call) {
-        return changes.objection(call).isEmpty()
+        return !exempt.contains(call)
+                && changes.objection(call).isEmpty()
                 && tries.get(call).stream().noneMatch(result -> result.outcome() == CallOutcome.WORKED);
     }
 
@@ -76,11 +123,27 @@ final class ApiPass {
                     && call.role.compareTo(CallRole.CHANGE) <= 0
                     && changes.objection(call).isEmpty();
             if ((open(call) || prepares) && goesOn.getAsBoolean()) {
-                var sent = caller.call(call);
-                ApiDiscovery.requireUninterrupted();
-                tries.get(call).add(sent.worked() ? call.baseline.judge(sent, changes) : sent.result());
-                loggedOut |= sent.loggedOut();
+                send(caller, call);
             }
+        }
+    }
+
+    private void send(ApiCaller caller, ApiCall call) throws InterruptedException {
+        firstTried.putIfAbsent(call, time.nanos());
+        var sent = caller.call(call);
+        ApiDiscovery.requireUninterrupted();
+        loggedOut |= sent.loggedOut();
+        var result = sent.worked() ? call.baseline.judge(sent, changes) : sent.result();
+        if (result.outcome() == CallOutcome.WORKED) {
+            call.confirmedFailure = Optional.empty();
+        }
+        // The tries of the spot checks may have used up a rate limit, which must not hide their failure.
+        tries.get(call)
+                .add(result.outcome() == CallOutcome.NOT_EXERCISED ? call.confirmedFailure.orElse(result) : result);
+        if (lasting.isEmpty()
+                && failing(call)
+                && time.since(firstTried.get(call)).compareTo(LASTING) >= 0) {
+            lasting = Optional.of(call);
         }
     }
 

@@ -4,8 +4,10 @@ import aeterna.chaos.client.ApiCalls;
 import aeterna.chaos.client.ApiDescription;
 import aeterna.chaos.client.ApiSource;
 import aeterna.chaos.client.ExpectedAnswer;
+import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.OperationResult;
+import aeterna.chaos.model.OperationResult.CallPass;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.apache.commons.lang3.compare.ComparableUtils;
@@ -21,6 +24,9 @@ import org.apache.commons.lang3.compare.ComparableUtils;
 final class HttpApiCalls implements ApiCalls {
     /** Longer than before the fault, so that a busy host fails no operation. It is also the time for a document. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    /** For writes, which may be slow under the load. A request that blocks for the shortest allowed outage still fails. */
+    private static final Duration SAMPLE_PATIENCE = Duration.ofSeconds(5);
 
     private final HttpPlanEndpoint client;
     private final List<String> ignored;
@@ -75,6 +81,7 @@ final class HttpApiCalls implements ApiCalls {
         }
         return new WorkingCalls() {
             private boolean writesAsRelease = release.isPresent();
+            private Set<ApiCall> sampledReads = Set.of();
 
             @Override
             public List<OperationResult> before() {
@@ -82,11 +89,13 @@ final class HttpApiCalls implements ApiCalls {
             }
 
             @Override
-            public List<OperationResult> again(BooleanSupplier wanted) throws InterruptedException {
+            public List<OperationResult> again(CallPass pass, BooleanSupplier wanted) throws InterruptedException {
                 var document = compare(release.orElse(source), changes);
                 try (var caller = discovery.caller(ComparableUtils.max(PATIENCE, client.timeout()))) {
-                    calls.addAll(exchanged.changesOfNewRecords(caller, wanted));
-                    var results = new ApiPass(calls, changes, client.user(), time).run(caller, wanted);
+                    if (pass == CallPass.AT_END) {
+                        calls.addAll(exchanged.changesOfNewRecords(caller, wanted));
+                    }
+                    var results = new ApiPass(calls, Set.of(), changes, client.user(), time).run(caller, wanted);
                     if (writesAsRelease) {
                         writesAsRelease = false;
                         calls.addAll(exchanged.writeAsRelease(caller, document.orElse(api), wanted));
@@ -96,11 +105,29 @@ final class HttpApiCalls implements ApiCalls {
             }
 
             @Override
-            public Optional<OperationResult> failingRead(BooleanSupplier wanted) throws InterruptedException {
+            public Optional<OperationResult> failing(OperationSample sample, BooleanSupplier wanted)
+                    throws InterruptedException {
+                return switch (sample) {
+                    case READS -> failingRead(wanted);
+                    case REST -> failingOther(wanted);
+                };
+            }
+
+            private Optional<OperationResult> failingOther(BooleanSupplier wanted) throws InterruptedException {
+                try (var caller = discovery.caller(ComparableUtils.max(SAMPLE_PATIENCE, client.timeout()))) {
+                    return new ApiPass(calls, sampledReads, changes, client.user(), time)
+                            .lastingFailure(caller, wanted);
+                }
+            }
+
+            private Optional<OperationResult> failingRead(BooleanSupplier wanted) throws InterruptedException {
                 var _ = compare(release.orElse(source), changes);
                 var reads = calls.stream().filter(call -> call.operation.safe()).toList();
+                var pass = new ApiPass(reads, Set.of(), changes, client.user(), time);
                 try (var caller = discovery.caller(client.timeout())) {
-                    return new ApiPass(reads, changes, client.user(), time).firstFailure(caller, wanted);
+                    var failure = pass.firstFailure(caller, wanted);
+                    sampledReads = pass.decided();
+                    return failure;
                 }
             }
 
