@@ -13,8 +13,8 @@ import java.util.Map;
 import org.apache.commons.lang3.compare.ComparableUtils;
 
 /**
- * Samples operations and old keys from time to time while a release is observed, and examines the release if they keep suggesting a defect. A bad
- * release then fails sooner, and an outage of an operation outside the load is seen even if it ends. Not thread-safe.
+ * Samples operations and old keys from time to time while a release is observed, and examines the release if they keep suggesting a
+ * defect. A bad release then fails sooner, and an outage of an operation outside the load is seen even if it ends. Not thread-safe.
  */
 final class SpotChecks {
     /** An examination retries a failing operation or a missing key for at least this long. */
@@ -46,6 +46,9 @@ final class SpotChecks {
     private long next;
     private long nextRest;
 
+    /** Keeps the samples of a large document from taking over half of the time. */
+    private long earliestRest;
+
     /** Until then, a defect counts from the upgrade, and old keys are read. The load itself shows keys that go missing later. */
     private boolean first = true;
 
@@ -66,6 +69,7 @@ final class SpotChecks {
         this.landedAt = landedAt;
         next = landedAt;
         nextRest = landedAt;
+        earliestRest = landedAt;
         wanted = course.staysHealthy() && experiment.hold().kind() == Hold.Kind.UNTIL_SERVED;
         limit = experiment.outageLimits().reduce(RETRIES, ComparableUtils::max);
         outage = new SampledOutage(
@@ -81,7 +85,7 @@ final class SpotChecks {
     /** Whether the observation may end. The final examination would excuse an outage that is under way, however long it has lasted. */
     boolean allowEnd() throws InterruptedException {
         if (wanted && failed.isEmpty() && !examined && !outage.mayRecur(clock.nanos())) {
-            nextRest = clock.nanos();
+            nextRest = earliestRest;
             check();
         }
         return (failed.isEmpty() || examined) && !outage.mayRecur(clock.nanos());
@@ -98,7 +102,7 @@ final class SpotChecks {
             endFailure();
             examined = false;
             var interval = outage.mayRecur(clock.nanos()) ? 0 : effort.toNanos() * INTERVAL_PER_EFFORT;
-            next = Math.min(nextRest, began + Math.max(interval, SHORTEST_INTERVAL.toNanos()));
+            next = Math.min(nextRest, began + Math.clamp(interval, SHORTEST_INTERVAL.toNanos(), limit.toNanos() / 2));
             return;
         }
         failed.add(began);
@@ -118,8 +122,9 @@ final class SpotChecks {
         if (!passes(OperationSample.REST)) {
             return false;
         }
-        // Two checks fall into any outage that exceeds the limit, unless they would take over half of the time.
-        nextRest = began + Math.max(limit.toNanos() / 2, 2 * clock.since(began).toNanos());
+        earliestRest = clock.nanos() + clock.since(began).toNanos();
+        // Two checks fall into any outage that exceeds the limit.
+        nextRest = Math.max(earliestRest, began + limit.toNanos() / 2);
         return true;
     }
 

@@ -375,7 +375,8 @@ class DocumentedApiTest {
                 "POST /invitations",
                 _ -> Optional.of(DocumentedShop.answer(calls.incrementAndGet() > 4 ? 429 : 500, "no mail server"))));
 
-        assertBrokenBy(history, "no mail server");
+        assertThat(history.judged().verdict()).isEqualTo(Verdict.VOID);
+        assertThat(history.judged().because()).contains("POST /api/invitations", "no mail server");
     }
 
     @Test

@@ -87,12 +87,11 @@ final class ApiPass {
     Optional<OperationResult> lastingFailure(ApiCaller caller, BooleanSupplier wanted) throws InterruptedException {
         var goesOn = within(LIMIT, () -> wanted.getAsBoolean() && lasting.isEmpty());
         round(caller, goesOn);
-        while (calls.stream().anyMatch(this::failing) && goesOn.getAsBoolean()) {
+        while (calls.stream().anyMatch(call -> failure(call).isPresent()) && goesOn.getAsBoolean()) {
             time.pause(LASTING.dividedBy(2));
             round(caller, goesOn);
         }
-        lasting.ifPresent(
-                call -> call.confirmedFailure = Optional.of(tries.get(call).getLast()));
+        lasting.ifPresent(call -> call.confirmedFailure = failure(call));
         return lasting.flatMap(call -> call.confirmedFailure);
     }
 
@@ -101,9 +100,15 @@ final class ApiPass {
         return () -> wanted.getAsBoolean() && time.since(began).compareTo(limit) < 0;
     }
 
-    private boolean failing(ApiCall call) {
-        var all = tries.get(call);
-        return open(call) && !all.isEmpty() && all.getLast().outcome().isDefect();
+    /** How its last try failed. The tries of earlier samples may have used up a rate limit, which must not end their failure. */
+    private Optional<OperationResult> failure(ApiCall call) {
+        if (!open(call) || tries.get(call).isEmpty()) {
+            return Optional.empty();
+        }
+        var last = tries.get(call).getLast();
+        return last.outcome() == CallOutcome.NOT_EXERCISED
+                ? call.confirmedFailure
+                : Optional.of(last).filter(result -> result.outcome().isDefect());
     }
 
     private boolean open(ApiCall call) {
@@ -137,11 +142,9 @@ final class ApiPass {
         if (result.outcome() == CallOutcome.WORKED) {
             call.confirmedFailure = Optional.empty();
         }
-        // The tries of the spot checks may have used up a rate limit, which must not hide their failure.
-        tries.get(call)
-                .add(result.outcome() == CallOutcome.NOT_EXERCISED ? call.confirmedFailure.orElse(result) : result);
+        tries.get(call).add(result);
         if (lasting.isEmpty()
-                && failing(call)
+                && failure(call).isPresent()
                 && time.since(firstTried.get(call)).compareTo(LASTING) >= 0) {
             lasting = Optional.of(call);
         }
