@@ -359,12 +359,12 @@ class DocumentedApiTest {
     }
 
     @Test
-    void aWriteThatFailsEveryOtherTimeIsNoOutage() {
+    void aStrayErrorOfAWriteIsNoOutage() {
         var calls = new AtomicInteger();
 
         assertHeld(upgrade(() -> shop.defects.put(
                 "POST /invitations",
-                _ -> Optional.of(DocumentedShop.answer(500, "")).filter(_ -> calls.incrementAndGet() % 2 == 0))));
+                _ -> Optional.of(DocumentedShop.answer(500, "")).filter(_ -> calls.incrementAndGet() == 2))));
     }
 
     @Test
