@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.OperationResult;
 import aeterna.chaos.model.OperationResult.CallPass;
+import aeterna.chaos.model.OperationSample;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
 import java.util.Optional;

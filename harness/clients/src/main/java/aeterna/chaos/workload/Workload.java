@@ -3,10 +3,10 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.OperationResult;
+import aeterna.chaos.model.OperationSample;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;

@@ -1,7 +1,7 @@
 package aeterna.chaos.run;
 
-import aeterna.chaos.client.OperationSample;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.OperationSample;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.run.SampledOutage.FailedSample;
 import aeterna.chaos.time.Clock;

@@ -1,4 +1,4 @@
-package aeterna.chaos.client;
+package aeterna.chaos.model;
 
 /** Which requests of an OpenAPI document a spot check sends. */
 public enum OperationSample {
